@@ -60,19 +60,21 @@ export {
 export { withTraffic } from "./asyncapi/with-traffic.ts";
 export { matchesAddress } from "./brokers/address-pattern.ts";
 export { isMisread } from "./brokers/broker-server.ts";
+export { hasFailureHeaders } from "./brokers/failure-headers.ts";
 export {
   isDeadLetterName,
   isGeneratedName,
   isIgnoredGroup,
   isIgnoredOnRabbit,
   isInternalTopic,
-  isRetryTopic,
+  isRetryName,
   isSelectedName,
 } from "./brokers/infrastructure-names.ts";
 export { findMappedSubject, withMappedType } from "./brokers/json-mapping.ts";
 export { type KafkaSampler, openKafkaSampler } from "./brokers/kafka/kafka-sample.ts";
 export { isKafkaUrl, parseKafkaUrl } from "./brokers/kafka/kafka-url.ts";
 export { bodyJson, propertyText } from "./brokers/message-field.ts";
+export { roleOfQueue } from "./brokers/rabbitmq/queue-role.ts";
 export { isCatchAllKey } from "./brokers/rabbitmq/rabbitmq-catch-all.ts";
 export { vhostOf } from "./brokers/rabbitmq/rabbitmq-connection.ts";
 export { asksForRabbitLogin, managementOf } from "./brokers/rabbitmq/rabbitmq-management.ts";
@@ -679,6 +681,7 @@ export { HOLD_KEY_PREFIX, hasHeldTimerSql } from "./stores/postgres/timers/timer
 export { indexOrders } from "./stores/postgres/traffic/index-orders.ts";
 export { hasOpenOrders, listOrdersInProgress } from "./stores/postgres/traffic/list-open-orders.ts";
 export { listQuietOrders, type QuietOrders } from "./stores/postgres/traffic/list-quiet-orders.ts";
+export { listRetries } from "./stores/postgres/traffic/order-events.ts";
 export { readKnownServices } from "./stores/postgres/traffic/read-orders.ts";
 export { readProcess, type SampledProcess } from "./stores/postgres/traffic/read-process.ts";
 export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";

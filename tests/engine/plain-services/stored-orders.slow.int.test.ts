@@ -31,13 +31,16 @@ interface ShopEvent {
   readonly type: string;
   readonly atMs: number;
   readonly data?: object;
+  readonly id?: string;
+  readonly source?: string;
+  readonly hasFailed?: boolean;
 }
 
 const NOW_MS = Date.now();
 const INSERT = `
-  INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, direction, envelope, sent_at)
-  SELECT gen_random_uuid(), 'shop', type, subject, 'bus', subject, 'received', envelope::json, to_timestamp("atMs" / 1000)
-  FROM json_to_recordset($1::json) AS e (subject text, type text, "atMs" float8, envelope text)`;
+  INSERT INTO sagascope.event (id, source, type, subject, topic, correlation_id, direction, envelope, sent_at, has_failed)
+  SELECT coalesce(id, gen_random_uuid()::text), coalesce(source, 'shop'), type, subject, 'bus', subject, 'received', envelope::json, to_timestamp("atMs" / 1000), "hasFailed"
+  FROM json_to_recordset($1::json) AS e (subject text, type text, "atMs" float8, envelope text, id text, source text, "hasFailed" boolean)`;
 
 let database: TestDatabase;
 let sql: SqlPool;
@@ -184,6 +187,45 @@ function ordersOf(
 }
 
 const HEALTHY = ordersOf([0, 30], "placed paid picked");
+
+it("leaves an order at its step, however and however often its message is retried", async () => {
+  const observers = ["shop", "recovery"].map((name) => ({ name, topic: "bus", source: name }));
+  await registerProject(sql, defineProject({ name: "shop", observers }));
+  // Every event of an order has the same data, and the healthy orders use their own id as each message's.
+  const withData = (one: ShopEvent): ShopEvent => ({
+    ...one,
+    id: one.subject,
+    data: { order: one.subject },
+  });
+  const failing = ordersOf([40, 25], "placed").map(withData);
+  const ways: readonly Partial<ShopEvent>[] = [
+    { source: "recovery" },
+    { source: "recovery", id: undefined, hasFailed: true },
+    { source: "recovery", type: "later", hasFailed: true },
+    { source: "shop-retry-1000", id: undefined },
+    { type: "placed.retry", data: { attempt: 2 } },
+  ];
+  const retries = failing.flatMap((one, no) =>
+    Array.from({ length: no === 1 ? 600 : 2 }, (_, at) => ({
+      ...{ ...one, ...ways[no % ways.length] },
+      atMs: one.atMs + (at + 1) * SECOND,
+    })),
+  );
+  const healthy = ordersOf([0, 40], "placed picked").map(withData);
+  await store([...retries, ...healthy, ...failing]);
+  await index();
+  expect(await storedVisits()).toEqual(visitsIn([...healthy, ...failing]));
+  expect(await quietAfter("placed")).toMatchObject({ count: 25 });
+  for (const { subject } of failing.slice(0, ways.length))
+    expect((await diagnosisOf(subject))?.summary).toMatch(
+      /^Last seen: placed\. .* picked usually follows/,
+    );
+
+  const recovered = withData({ subject: "order-41", type: "picked", atMs: NOW_MS - HOUR });
+  await store([recovered]);
+  await index();
+  expect(await storedVisits()).toEqual(visitsIn([...healthy, ...failing, recovered]));
+});
 
 it("indexes an event whose transaction commits after a later one", async () => {
   await register();

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import {
   isDeadLetterName,
   isInternalTopic,
-  isRetryTopic,
+  isRetryName,
   isSelectedName,
 } from "./infrastructure-names.ts";
 
@@ -26,7 +26,7 @@ it.each([
 ])("the topic %s holds %s", (name, expected) => {
   const tests = {
     internal: isInternalTopic,
-    retry: isRetryTopic,
+    retry: isRetryName,
     "dead letters": isDeadLetterName,
   };
   const found = Object.entries(tests).flatMap(([kind, test]) => (test(name) ? kind : []));

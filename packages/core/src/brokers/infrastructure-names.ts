@@ -3,8 +3,9 @@
 /** The topics of Kafka itself, Schema Registry, Streams, Connect, MirrorMaker and Debezium. */
 const INTERNAL_TOPIC =
   /^_|-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$|(^|[._-])connect[._-](.+[._-])?(configs?|offsets?|status(es)?)$|^mm2-|\.checkpoints\.internal$|(^|\.)heartbeats$|(^|[._-])schema-?(changes|history)([._-]|$)/i;
-/** Spring Kafka writes `orders-retry-1000`, and Quarkus `orders_retry_10000`. */
-const RETRY_TOPIC = /[.-]retry(-\d+)?$|_retry_\d+$/;
+/** Spring Kafka writes `orders-retry-1000`, and Quarkus `orders_retry_10000`. PostgreSQL also evaluates this pattern. */
+export const RETRY_NAME: RegExp =
+  /^retry[.]|(^|[._-])retr(y|ies)([._-]?([0-9]+[a-z]{0,3}|exchange|topic))?$/i;
 const DEAD_LETTER_NAME = /(^|[._-])(dl[qtx]|dead[._-]?letters?)([._-]|$)|(^|_)(error|skipped)$/i;
 /** Spring Cloud Stream's `error.<destination>.<group>`. */
 const CLOUD_STREAM_ERRORS = /^error\..+\../;
@@ -18,9 +19,9 @@ export function isInternalTopic(name: string): boolean {
   return INTERNAL_TOPIC.test(name);
 }
 
-/** Whether a topic repeats records that failed in another. */
-export function isRetryTopic(name: string): boolean {
-  return RETRY_TOPIC.test(name);
+/** Whether a topic, exchange or routing key is named like one that repeats failed messages. */
+export function isRetryName(name: string): boolean {
+  return RETRY_NAME.test(name);
 }
 
 /** Whether a topic, queue or exchange is named like a place for failed messages. */

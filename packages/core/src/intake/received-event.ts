@@ -1,4 +1,5 @@
 import type { BrokerDelivery } from "../brokers/broker.ts";
+import { hasFailureHeaders } from "../brokers/failure-headers.ts";
 import { readArrival, stampAttempt } from "../brokers/read-arrival.ts";
 import type { RawMessage } from "../envelope/messages/raw-message.ts";
 import type { ReceivedEvent } from "../ports/intake-store.ts";
@@ -11,8 +12,13 @@ const UTF8 = new TextDecoder();
 /** The event to store for a message. A structured message is kept byte for byte, even when it is redelivered. */
 export function receivedEventOf(topic: string, message: Received): ReceivedEvent {
   const envelope = stampAttempt(message.envelope, 0);
-  const sentAtMs = message.raw && findRecordTime(message.raw());
-  const event = { topic, envelope, ...(sentAtMs !== undefined && { sentAtMs }) };
+  const raw = message.raw?.();
+  const sentAtMs = raw && findRecordTime(raw);
+  const event: ReceivedEvent = {
+    ...{ topic, envelope },
+    ...(sentAtMs !== undefined && { sentAtMs }),
+    ...(raw && hasFailureHeaders(raw) && { hasFailed: true }),
+  };
   return (message.isStructured ?? isWholeEnvelope(message))
     ? { ...event, text: UTF8.decode(message.body) }
     : event;

@@ -10,6 +10,8 @@ export interface ReceivedEvent {
   readonly text?: string;
   /** The broker's time of the message, in epoch milliseconds. It affects neither delivery nor retention. */
   readonly sentAtMs?: number;
+  /** Set if the message's headers record an earlier failure or delay. It only helps to recognise retries. */
+  readonly hasFailed?: true;
 }
 
 /** The numbers of rows that were stored. An envelope without subscribers is stored as an event without deliveries. */

@@ -3,7 +3,7 @@ import { BrokerAddressMissingError, BrokerDeniedError } from "../errors.ts";
 import {
   isDeadLetterName,
   isInternalTopic,
-  isRetryTopic,
+  isRetryName,
   isSelectedName,
 } from "../infrastructure-names.ts";
 import { createReconnecting } from "../reconnecting.ts";
@@ -52,7 +52,7 @@ export function kafkaMonitor(options: KafkaSettingsInUse, allowedGroup: string):
     async listAddresses(inputs) {
       const observed = new Set(inputs.map(({ topic }) => topic));
       return (await use((reader) => reader.listTopics()))
-        .filter((name) => ![isInternalTopic, isRetryTopic, isDeadLetterName].some((is) => is(name)))
+        .filter((name) => ![isInternalTopic, isRetryName, isDeadLetterName].some((is) => is(name)))
         .filter((name) => isSelectedName(scope, name))
         .map((name) => ({ kind: "topic", name, isObserved: observed.has(name) }));
     },

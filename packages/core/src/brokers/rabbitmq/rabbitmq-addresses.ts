@@ -3,6 +3,7 @@ import { matchesAddress } from "../address-pattern.ts";
 import { type BrokerAddress, bindingKeysOf } from "../broker-address.ts";
 import type { ListedAddress } from "../broker-monitor.ts";
 import { isDeadLetterName, isIgnoredOnRabbit, isSelectedName } from "../infrastructure-names.ts";
+import { type QueueRole, roleOfQueue } from "./queue-role.ts";
 
 type Table = Readonly<Record<string, unknown>>;
 
@@ -72,7 +73,9 @@ export function addressesOf(
   };
   // These get only what has failed or could not be routed.
   const secondary = new Set([
-    ...queues.filter((one) => !isDelay(one)).map((one) => settingOf(one, "dead-letter-exchange")),
+    ...queues
+      .filter((one) => roleOf(one) !== "retry")
+      .map((one) => settingOf(one, "dead-letter-exchange")),
     ...exchanges.map((one) => one.arguments?.["alternate-exchange"]),
   ]);
 
@@ -106,12 +109,15 @@ function exclusionsOf(scope: readonly string[] | undefined): readonly string[] |
 function isLasting(queue: ManagedQueue): boolean {
   const isTemporary =
     queue.exclusive || queue.auto_delete || settingOf(queue, "expires") !== undefined;
-  return !isTemporary && !isDelay(queue);
+  return !isTemporary && roleOf(queue) === "service";
 }
 
-function isDelay(queue: ManagedQueue): boolean {
-  const has = (name: string): boolean => settingOf(queue, name) !== undefined;
-  return !queue.consumers && has("message-ttl") && has("dead-letter-exchange");
+function roleOf(queue: ManagedQueue): QueueRole {
+  const [hasTtl, hasDeadLetterExchange] = [
+    settingOf(queue, "message-ttl") !== undefined,
+    settingOf(queue, "dead-letter-exchange") !== undefined,
+  ];
+  return roleOfQueue({ ...queue, consumers: queue.consumers ?? 0, hasTtl, hasDeadLetterExchange });
 }
 
 /** Whether the key `own` matches every message that `key` matches. */

@@ -74,6 +74,26 @@ it("rabbitFailure reads the error recorded by the Rascal library, unless another
 });
 
 it.each([
+  [{ "x-error": "no stock" }, ["expired", "rejected"], "no stock", "rejected"],
+  [{ errorMessage: "no stock" }, ["expired"], "no stock", undefined],
+  [{ "x-failure-reason": "no stock" }, [], "no stock", undefined],
+  [
+    { "x-error": "no stock" },
+    ["rejected", "expired"],
+    "rejected by a consumer of rejected",
+    "rejected",
+  ],
+  [{ error: true, "x-error-count": "two" }, ["expired"], "expired in expired", undefined],
+])(
+  "rabbitFailure prefers the service's own error header to an old x-death (case %#)",
+  (own, reasons, text, origin) => {
+    const deaths = reasons.map((reason) => ({ queue: reason, reason }));
+    const failure = rabbitFailure(message({ ...own, "x-death": deaths }), "errors", "/");
+    expect([failure.error.message, failure.origin]).toEqual([text, origin]);
+  },
+);
+
+it.each([
   [death("work", "rejected", "events", "placed"), "work", "placed"],
   [death("work", "rejected", "events", "placed"), "other", "placed"],
   [death("work", "rejected", "", "work"), "other", "other"],

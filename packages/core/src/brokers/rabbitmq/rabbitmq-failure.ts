@@ -18,6 +18,10 @@ const REASONS = new Map([
   ["maxlen", ["QueueFull", "dropped by the length limit of"]],
 ]);
 
+/** Such as `x-error`, `errorMessage`, `x-last-error` or `failure_reason`. */
+const OWN_ERROR_HEADER =
+  /^(x[._-])?(last[._-]?)?((error|exception)([._-]?(message|msg|reason|description))?|failure[._-]?(message|reason))$/i;
+
 /** A queue that may be a message's origin, subject to confirmation by the broker. */
 export interface PossibleOrigin {
   readonly queue: string;
@@ -40,7 +44,7 @@ export function rabbitFailure(message: RawMessage, queue: string, vhost: string)
     frameworkFailure(message, queue, vhost) ??
     rebusFailure(message) ??
     easyNetQFailure(message) ??
-    recordedFailure(message, queue);
+    withOwnError(message, recordedFailure(message, queue));
   const task = celeryTask(message);
   return {
     ...failure,
@@ -49,6 +53,22 @@ export function rabbitFailure(message: RawMessage, queue: string, vhost: string)
     messageId: failure.messageId ?? task?.id ?? textOf(properties.messageId),
     correlationId: failure.correlationId ?? textOf(properties.correlationId),
   };
+}
+
+/**
+ * A service that publishes a failed message itself keeps the `x-death` of earlier attempts, so its own header describes
+ * the last failure. Only if the newest death is a rejection has the broker moved the message here.
+ */
+function withOwnError(message: RawMessage, failure: RabbitFailure): RabbitFailure {
+  const [newest] = deathsOf(message);
+  const isFrameworks = (springFailure(message) ?? rascalFailure(message)) !== undefined;
+  const [, text] =
+    Object.entries(message.headers).find(
+      ([name, value]) => OWN_ERROR_HEADER.test(name) && !/^(true|false|\d*)$/.test(value),
+    ) ?? [];
+  if (text === undefined || isFrameworks || (newest && wasDelivered(newest))) return failure;
+  const { origin, possibleOrigin } = failure;
+  return { origin, possibleOrigin, error: { name: "Error", message: text } };
 }
 
 function recordedFailure(message: RawMessage, queue: string): RabbitFailure {

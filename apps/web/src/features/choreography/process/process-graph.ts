@@ -48,19 +48,24 @@ export function kindOf({ topic, service, type }: Envelope): Kind {
   return { topic, service: service ?? undefined, event: type };
 }
 
-/** An order's observed events. A copy that has the id of an earlier one is a redelivery, and no repeat. */
+/** An order's observed events. A retry is left out, and its failures belong to the event with its id or type. */
 export function eventsOf(path: SubjectPath | undefined, topics: readonly string[]): Envelope[] {
   const observed = (path?.envelopes ?? []).filter(
     ({ topic, machineId }) => machineId === null && topics.includes(topic),
   );
-  const copies = groupBy(observed, ({ topic, source, type, id }) =>
-    JSON.stringify([topic, source, type, id]),
+  const [events, retries] = [
+    observed.filter((one) => !one.isRetry),
+    observed.filter((one) => one.isRetry),
+  ];
+  const retriesOf = groupBy(
+    retries,
+    ({ id, type }) =>
+      events.find((one) => one.id === id) ?? events.find((one) => one.type === type),
   );
-  return [...copies.values()].flatMap((same) =>
-    same
-      .slice(0, 1)
-      .map((first) => ({ ...first, consumers: same.flatMap((one) => one.consumers) })),
-  );
+  return events.map((event) => ({
+    ...event,
+    consumers: [event, ...(retriesOf.get(event) ?? [])].flatMap((one) => one.consumers),
+  }));
 }
 
 export function processGraphOf(

@@ -5,6 +5,7 @@ import { sized } from "@sagascope/core/internal/testing";
 import { fromPgPool } from "@sagascope/core/postgres";
 import fc from "fast-check";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { receivedEventOf } from "../../../../../../packages/core/src/intake/received-event.ts";
 import { postgresIntakeStore } from "../../../../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";
 import { registerProject } from "../../../../../../packages/core/src/stores/postgres/projects/register-project.ts";
 import {
@@ -34,13 +35,47 @@ beforeAll(async () => {
 beforeEach(() => database.pool.query("DELETE FROM sagascope.event"));
 afterAll(() => database.drop());
 
-/** As from Kafka's history: source by source, and with some records delivered twice. */
+/** How a retry differs from its original. Without `keepsId`, it has a new id. */
+const RETRIES: readonly { keepsId?: true; source?: string; type?: string; header?: string }[] = [
+  { keepsId: true },
+  { keepsId: true, source: "recovery" },
+  { keepsId: true, type: "stock.again", header: "x-death" },
+  { header: "x-death" },
+  { source: "shop.again", header: "kafka_original-topic" },
+  { source: "shop.sales-retry-0", type: "shop.sales-retry-0" },
+  { type: "stock.retry" },
+];
+
+/**
+ * As from Kafka's history: source by source, and with some messages retried. Real repeats and other steps have equal data,
+ * and the last new type of some orders has the failure header of an earlier message.
+ */
 async function store(orders: readonly TrueOrder[]): Promise<void> {
+  const recordOf = (
+    fields: Parameters<typeof createEnvelope>[0],
+    timestamp: number,
+    header?: string,
+  ) => {
+    const body = new Uint8Array();
+    const rawHeaders = header === undefined ? [] : [[header, "1"] as const];
+    const raw = () => ({ body, headers: {}, rawHeaders, properties: { offset: 0, timestamp } });
+    return receivedEventOf("bus", {
+      envelope: createEnvelope(fields),
+      body,
+      isStructured: false,
+      raw,
+    });
+  };
   const all = orders.flatMap(({ subject, events }) =>
     events.flatMap(({ type, source, atMs }) => {
-      const envelope = createEnvelope({ type, source, subject, data: {} });
-      const record = { topic: "bus", envelope, sentAtMs: atMs };
-      return atMs % 17 === 0 ? [record, record] : [record];
+      const fields = { type, source, subject, data: { subject, note: "\0" } };
+      const isOnly = events.filter((one) => one.type === type).length === 1;
+      const hasCopiedHeader = isOnly && atMs % 20 === 19;
+      const record = recordOf(fields, atMs, hasCopiedHeader ? "x-death" : undefined);
+      if (atMs % 20 >= RETRIES.length) return [record];
+      const { keepsId, header, ...changed } = RETRIES[atMs % 20] ?? {};
+      const id = keepsId && record.envelope.id;
+      return [record, recordOf({ ...fields, id, ...changed }, atMs + 3_000, header)];
     }),
   );
   for (const own of groupBy(all.toReversed(), ({ envelope }) => envelope.source).values())

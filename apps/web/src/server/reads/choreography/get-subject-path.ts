@@ -1,5 +1,6 @@
 import {
   diagnoseSubject,
+  listRetries,
   readStory,
   type Story,
   shownEnvelopesOf,
@@ -19,7 +20,10 @@ export interface SubjectPath
     Pick<Report, "diagnosis" | "choices" | "unrecorded">,
     Pick<NonNullable<Report["story"]>, "instances" | "letters" | "hasExpired"> {
   /** `service` is the observed or imported service that sent the envelope. */
-  readonly envelopes: readonly (Story["envelopes"][number] & { readonly service: string | null })[];
+  readonly envelopes: readonly (Story["envelopes"][number] & {
+    readonly service: string | null;
+    readonly isRetry?: true;
+  })[];
 }
 
 /** @param machineId - says which is meant, if several things have the same number */
@@ -39,6 +43,7 @@ export async function getSubjectPath(
     prisma,
     story.envelopes.map(({ topic }) => topic),
   );
+  const retries = await listRetries(sql, story.subject);
   return {
     subject: story.subject,
     correlationId: story.correlationId,
@@ -51,6 +56,10 @@ export async function getSubjectPath(
     letters: report.story?.letters ?? [],
     envelopes: withRejections(shownEnvelopesOf(story), report.story?.letters ?? [])
       .map(withParent)
-      .map((one) => ({ ...one, service: nameSender(one) })),
+      .map((one) => ({
+        ...one,
+        service: nameSender(one),
+        ...(retries.has(one.seq) && { isRetry: true as const }),
+      })),
   };
 }

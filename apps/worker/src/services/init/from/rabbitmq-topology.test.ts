@@ -1,7 +1,9 @@
+import type { Sample } from "@sagascope/core/internal";
 import { expect, it } from "vitest";
 import { topologySchema } from "./rabbitmq-listing.ts";
 import { readTopology } from "./rabbitmq-topology.ts";
 import { sample } from "./testing/configure.ts";
+import { withoutRetries } from "./without-retries.ts";
 
 /** Each binding is "source key destination". A destination that ends in ! is an exchange. */
 function listing(
@@ -274,4 +276,109 @@ it("leaves out the exchanges, and their queues' dead letters, that --topics does
   const found = readTopology(topologySchema.parse(all), ["shop*"]);
   expect([keysOf(found), found.unobserved]).toEqual([{ shop: ["a"] }, []]);
   expect(found.deadLetterQueues).toMatchObject([{ name: "pay" }]);
+});
+
+const sent = (exchange: string, routingKey: string, body: object, hasFailed = false): Sample => ({
+  ...sample(exchange, body, {
+    properties: { routingKey },
+    headers: hasFailed ? { "x-exception-message": "no" } : {},
+  }),
+  ...(hasFailed && { failure: {} }),
+});
+const sampled = (samples: readonly Sample[], ...parts: Parameters<typeof listing>) =>
+  withoutRetries({
+    ...readTopology(topologySchema.parse(listing(...parts)), undefined, samples),
+    samples,
+  });
+const IDLE = { consumers: 0 };
+const delayTo = (exchange: string, ttl?: number) => ({
+  ...IDLE,
+  arguments: { "x-message-ttl": ttl, "x-dead-letter-exchange": exchange },
+});
+
+const RETRY_QUEUES = [
+  ["stock-later", delayTo("shop", 5_000)],
+  ["stock-retry-queue", delayTo("shop")],
+  ["stockWaitQueue", delayTo("")],
+] as const;
+const ERROR_QUEUES = [
+  "stock-error-queue",
+  "stockErrorQueue",
+  "stock.errors.v2",
+  "parking-lot",
+  "failed",
+];
+
+it.each(
+  RETRY_QUEUES.flatMap((retry) =>
+    ERROR_QUEUES.flatMap((errors) =>
+      ["shop", "recovery"].map((exchange) => [retry[0], errors, exchange, retry[1]] as const),
+    ),
+  ),
+)(
+  "takes %s for retries and %s for dead letters, behind the exchange %s",
+  (retry, errors, exchange, settings) => {
+    const placed = sent("shop", "placed", { orderId: 1 });
+    for (const retries of [[], [sent(exchange, "later", { orderId: 1 })]]) {
+      const found = sampled(
+        [placed, ...retries],
+        { shop: "topic", recovery: "direct" },
+        { "stock-queue": IDLE, [retry]: settings, [errors]: IDLE },
+        ...[
+          "shop placed stock-queue",
+          `${exchange} later ${retry}`,
+          `${exchange} broken ${errors}`,
+        ],
+      );
+      expect([keysOf(found), found.samples]).toEqual([{ shop: ["placed"] }, [placed]]);
+      expect(found.consumers.map(({ name }) => name)).toEqual(["stock-queue"]);
+      expect(found.deadLetterQueues).toMatchObject([
+        { queue: errors, copy: { exchange, routingKeys: ["broken"] } },
+      ]);
+    }
+  },
+);
+
+it("lets the broker's facts overrule a queue's name", () => {
+  const found = sampled(
+    [sent("shop", "placed", { orderId: 1 }), sent("shop", "kept", { orderId: 1 }, true)],
+    { shop: "topic" },
+    {
+      stock: {},
+      "error-mailer": {},
+      "error-log": IDLE,
+      terror: IDLE,
+      "payment.failed": IDLE,
+      kept: IDLE,
+    },
+    ...["shop placed stock", "shop a error-mailer", "shop placed error-log", "shop b terror"],
+    ...["shop c payment.failed", "shop kept kept"],
+  );
+  expect(keysOf(found)).toEqual({ shop: ["placed", "a", "b", "c"] });
+  expect(found.deadLetterQueues.map(({ queue }) => queue)).toEqual(["kept"]);
+});
+
+it("observes a timer that gets new messages, and a stopped service whose messages expire", () => {
+  const found = sampled(
+    [sent("shop", "created", { orderId: 1 })],
+    { shop: "topic", dlx: "fanout" },
+    { timer: delayTo("shop", 60_000), pay: delayTo("dlx", 60_000), "pay.dlq": IDLE },
+    ...["shop created timer", "shop due pay", "dlx  pay.dlq"],
+  );
+  expect([keysOf(found), found.consumers]).toMatchObject([
+    { shop: ["created", "due"] },
+    [{ name: "pay" }],
+  ]);
+});
+
+it("leaves out a delayed-message exchange only if it is for retries", () => {
+  const delayed = { type: "x-delayed-message", arguments: { "x-delayed-type": "fanout" } };
+  const found = sampled(
+    [],
+    { shop: delayed, pay: "fanout", pay_delay: delayed, "pay.retry": delayed },
+    { pay: {} },
+    ...["shop  pay!", "pay  pay", "pay_delay  pay!", "pay.retry  pay"],
+  );
+  expect(Object.keys(keysOf(found))).toEqual(["shop", "pay"]);
+  expect(found.unobserved.map(({ name }) => name)).toEqual(["pay_delay", "pay.retry"]);
 });

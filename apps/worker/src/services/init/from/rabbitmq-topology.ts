@@ -1,10 +1,11 @@
 import {
   isCatchAllKey,
-  isDeadLetterName,
   isGeneratedName,
   isIgnoredOnRabbit,
+  isRetryName,
   isSelectedName,
   matchesAddress,
+  roleOfQueue,
   type Sample,
 } from "@sagascope/core/internal";
 import { groupBy } from "@sagascope/core/internal/group-by";
@@ -29,9 +30,6 @@ interface Failure {
 
 /** Spring's queues for a consumer without a group. Unlike a debugging tap, they are always a service's. */
 const SPRING_ANONYMOUS = /^spring\.gen-|\.anonymous\./;
-/** Such a queue holds what Spring's `RepublishMessageRecoverer` sends, unless a service consumes it. */
-const ERROR_NAME = /^errors?[._-]|[._-](errors?|parking[._-]?lot)$/i;
-const DELAY_NAME = /retry|delay|wait/i;
 const TEMPORARY_EXPIRY_MAX_MS = 600_000;
 /** Other types, such as consistent hash, may give a message to our queue instead of the service's. */
 const COPYING_TYPES = ["direct", "topic", "fanout"];
@@ -42,10 +40,12 @@ const SHARING_TYPES = ["x-consistent-hash", "x-modulus-hash", "x-random", "x-loc
  * Decide which bindings to copy, and who receives what.
  *
  * @param scope - the patterns that select exchanges
+ * @param samples - messages whose headers may reveal further error queues
  */
 export function readTopology(
   topology: Topology,
   scope?: readonly string[],
+  samples: readonly Sample[] = [],
 ): Omit<Survey, "samples"> {
   const isForeign = (name: string) => !isIgnoredOnRabbit(name) || isGeneratedName(name);
   const queues = topology.queues.filter(({ name }) => isForeign(name));
@@ -62,9 +62,6 @@ export function readTopology(
     ]),
   );
   const settingOf = (queue: Queue, name: string) => queueSetting(topology, queue, name);
-  const isDelay = (queue: Queue) =>
-    (queue.consumers === undefined ? DELAY_NAME.test(queue.name) : queue.consumers === 0) &&
-    ["message-ttl", "dead-letter-exchange"].every((name) => settingOf(queue, name) !== undefined);
   const matching = (exchange: string, key: string) =>
     (bySource.get(exchange) ?? []).filter(({ routing_key: pattern }) =>
       isMatch(types.get(exchange) ?? "", pattern, key),
@@ -89,6 +86,22 @@ export function readTopology(
       return wanted.some((queue) => reached.has(queue));
     };
 
+  const byName = new Map(queues.map((queue) => [queue.name, queue]));
+  const isErrorQueue = (name: string) =>
+    roleOfQueue({ ...byName.get(name), name, hasTtl: false, hasDeadLetterExchange: false }) ===
+    "error";
+  const roleOf = (queue: Queue, getsFailures?: boolean) => {
+    const exchange = settingOf(queue, "dead-letter-exchange");
+    const targets = route(exchange ?? "");
+    // A queue whose expired messages reach only error queues is that of a stopped service.
+    const isParking = targets.length > 0 && targets.every(isErrorQueue);
+    const hasTtl = settingOf(queue, "message-ttl") !== undefined && !isParking;
+    const hasDeadLetterExchange = exchange !== undefined;
+    return roleOfQueue({ ...queue, hasTtl, hasDeadLetterExchange, getsFailures });
+  };
+  const delays = new Set(queues.flatMap((queue) => (roleOf(queue) === "retry" ? queue.name : [])));
+  const isDelay = ({ name }: Queue) => delays.has(name);
+
   // A delay queue's dead-letter exchange is usually the main one.
   const failures = queues.flatMap((queue): Failure[] => {
     const exchange = settingOf(queue, "dead-letter-exchange");
@@ -104,13 +117,27 @@ export function readTopology(
   });
   const failing = new Set(failures.map(({ binding }) => binding));
   const isForFailures = (exchange = "") => bySource.get(exchange)?.every((one) => failing.has(one));
-  // Where one exchange routes both events and failures, a queue with a consumer is a service's.
-  const holdsFailures = ({ name, consumers }: Queue) =>
-    isDeadLetterName(name) ||
-    (ERROR_NAME.test(name) && !consumers) ||
-    failures.some(
-      ({ to, binding }) => to === name && (consumers === 0 || isForFailures(binding?.source)),
+  const isConsumed = receiverOf(
+    ...queues.flatMap(({ name, consumers }) => (consumers ? name : [])),
+  );
+  /** Whether the sample shows that a queue gets only failures, or else that it gets other services' events. */
+  const getsSampledFailures = (queue: string): boolean | undefined => {
+    const own = samples.filter(receiverOf(queue));
+    const events = own.filter(({ failure }) => failure === undefined);
+    if (own.length > 0 && events.length === 0) return true;
+    return events.some(isConsumed) ? false : undefined;
+  };
+  const holdsFailures = (queue: Queue) => {
+    const routed = failures.filter(({ to }) => to === queue.name);
+    const getsFailures =
+      queue.consumers === 0 ? routed.length > 0 || getsSampledFailures(queue.name) : undefined;
+    // A queue behind an exchange that routes nothing but failures holds them even if it has a consumer.
+    return (
+      roleOf(queue, getsFailures) === "error" ||
+      routed.some(({ binding }) => isForFailures(binding?.source)) ||
+      (routed.length > 0 && isDelay(queue))
     );
+  };
   const namesOf = (own: readonly Queue[]) => new Set(own.map(({ name }) => name));
   const lasting = queues.filter((queue) => !isTemporary(queue));
   const temporary = namesOf(queues.filter(isTemporary));
@@ -139,7 +166,16 @@ export function readTopology(
     const temporaryKeys = distinct([...spring, ...others]).filter((key) => !keys.includes(key));
     const routingKeys = [...keys, ...temporaryKeys];
     const isFanout = type === "fanout";
-    const fanout = { name, routingKeys: [""], isFanout, getsForwarded };
+    // MassTransit redelivers through `<queue>_delay`, which is a delayed-message exchange.
+    const isForRetries = isRetryName(name) || (exchange.type !== type && name.endsWith("_delay"));
+    const direct = isForRetries
+      ? []
+      : keysTo(name, (queue) => services.has(queue) && !delays.has(queue));
+    const retryKeys = keys.filter((key) => !direct.includes(key));
+    const fanout = {
+      ...{ name, routingKeys: [""], isFanout, getsForwarded },
+      retryKeys: keys.length > 0 && direct.length === 0 ? [""] : [],
+    };
     if (routingKeys.length === 0) {
       // MassTransit and NServiceBus publish an event without `mandatory`, so a binding changes nothing for them.
       if (isFanout && mayExtend && !getsForwarded && isClassExchange(name)) return fanout;
@@ -150,7 +186,7 @@ export function readTopology(
         : "no service's queue is bound to it";
     }
     if (!COPYING_TYPES.includes(type)) return `an intake cannot bind to a ${type} exchange`;
-    return isFanout ? fanout : { name, routingKeys, temporaryKeys, getsForwarded };
+    return isFanout ? fanout : { name, routingKeys, temporaryKeys, retryKeys, getsForwarded };
   };
   const addresses = topology.exchanges.flatMap((exchange) => {
     const { name, internal } = exchange;
@@ -166,8 +202,10 @@ export function readTopology(
   for (const { name: queue } of lasting.filter((one) => holdsFailures(one) && !isDelay(one))) {
     // MassTransit, NServiceBus and Spring publish failures themselves, so only the name says whose they are.
     const routed = failures.filter(({ to }) => to === queue);
-    const stem = queue.replace(/^errors?[._-]|[._-](errors?|skipped|dl[qx])$/i, "");
-    const named = services.has(stem) ? [stem] : [];
+    const stem = queue.replace(/^errors?[._-]|[._-](errors?|skipped|dl[qx])(?![a-z])/i, "");
+    const named = [stem, stem.replace(/[._-]queue$/i, "")]
+      .filter((one) => services.has(one))
+      .slice(0, 1);
     const owners = routed.length > 0 ? distinct(routed.map(({ from }) => from)) : named;
     if (owners.length > 0 && !owners.some(isInScope)) continue;
     const inbound =

@@ -2,7 +2,7 @@ import {
   isDeadLetterName,
   isIgnoredGroup,
   isInternalTopic,
-  isRetryTopic,
+  isRetryName,
   isSelectedName,
   type KafkaSampler,
   type Sample,
@@ -21,7 +21,7 @@ export async function surveyKafka(
   { scope, signal, start, note }: Omit<SurveyOptions, "url">,
 ): Promise<Survey> {
   try {
-    const all = sampler.topics.filter((topic) => !isInternalTopic(topic) && !isRetryTopic(topic));
+    const all = sampler.topics.filter((topic) => !isInternalTopic(topic) && !isRetryName(topic));
     const selected = all.filter((topic) => isSelectedName(scope, topic));
     // `shop.*` also means `error.shop.orders.billing`.
     const exclusions = scope?.filter((pattern) => pattern.startsWith("!"));

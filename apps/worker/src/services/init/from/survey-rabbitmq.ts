@@ -4,12 +4,12 @@ import {
   openRabbitSampler,
   vhostOf,
 } from "@sagascope/core/internal";
-import { groupBy } from "@sagascope/core/internal/group-by";
 import { CommandFailedError } from "../../../cli/errors.ts";
 import { type Management, managementsOf } from "./broker-url.ts";
 import { type Topology, topologySchema } from "./rabbitmq-listing.ts";
 import { readTopology } from "./rabbitmq-topology.ts";
-import type { Address, Survey, SurveyOptions } from "./survey.ts";
+import type { Address, Survey, SurveyOptions, Unobserved } from "./survey.ts";
+import { withoutRetries } from "./without-retries.ts";
 
 const TIMEOUT_MS = 20_000;
 const BY_HAND = "or write the configuration by hand: docs/how-to/follow-existing-services.md";
@@ -29,26 +29,22 @@ export async function surveyRabbitMq(
       if (!queue.exclusive && !isIgnoredOnRabbit(queue.name))
         queue.consumers ??= await sampler.countConsumers(queue.name);
     }
-    const layout = readTopology(topology, scope);
     const bound: Address[] = [];
-    const unobserved = [...layout.unobserved];
-    for (const address of layout.addresses) {
+    const unreadable: Unobserved[] = [];
+    for (const address of readTopology(topology, scope).addresses) {
       signal.throwIfAborted();
       const { name, routingKeys = [] } = address;
       if (await sampler.bind(name, routingKeys)) bound.push(address);
-      else unobserved.push({ kind: "exchange", name, reason: "the account may not read it" });
+      else unreadable.push({ kind: "exchange", name, reason: "the account may not read it" });
     }
     const all = bound.length === 0 ? [] : await sampler.listen(start(bound.length));
-    const failing = [...groupBy(all, ({ address }) => address)].flatMap(([name, own]) =>
-      own.every(({ failure }) => failure !== undefined) ? name : [],
+    const sampled = readTopology(topology, scope, all);
+    const addresses = sampled.addresses.filter(({ name }) =>
+      bound.some((one) => one.name === name),
     );
-    for (const name of failing)
-      unobserved.push({ kind: "exchange", name, reason: "it carries only failed messages" });
+    const unobserved = [...sampled.unobserved, ...unreadable];
     return {
-      ...layout,
-      addresses: bound.filter(({ name }) => !failing.includes(name)),
-      samples: all.filter(({ address }) => !failing.includes(address)),
-      unobserved,
+      ...withoutRetries({ ...sampled, addresses, unobserved, samples: all }),
       management: management !== undefined || api !== apis[0] ? api.base : undefined,
     };
   } finally {

@@ -21,9 +21,9 @@ const wake = (notification: string, schemaAt: number): string => `
 const publish = storingEvents("publish events", `${wake("$13", 14)} FROM waiting`);
 const publishWithTimes = overRows(
   "publish events",
-  { ...EVENT_COLUMNS, sent_ms: "double precision" },
+  { ...EVENT_COLUMNS, sent_ms: "double precision", has_failed: "int" },
   (rows) =>
-    `WITH ${arrivalOf(`${rows} a`, "to_timestamp($15::float8 / 1000)", { sent_at: "to_timestamp(a.sent_ms / 1000)" })}${wake("$14", 16)} FROM waiting`,
+    `WITH ${arrivalOf(`${rows} a`, "to_timestamp($16::float8 / 1000)", { sent_at: "to_timestamp(a.sent_ms / 1000)", has_failed: "a.has_failed = 1" })}${wake("$15", 17)} FROM waiting`,
 );
 const startDecidedBy = (verdicts: typeof verdictsOnPool): RowsStatement =>
   overRows(
@@ -68,12 +68,14 @@ export interface Published extends PublishedCounts {
   readonly verdict?: StartVerdict | undefined;
 }
 
-/** Whether an intake has given times that only {@link publishAndWake} stores. */
+/** Whether an intake has given times or `hasFailed`, which only {@link publishAndWake} stores. */
 export function hasTimes({
   events,
   storedAtMs,
 }: Pick<Publication, "events" | "storedAtMs">): boolean {
-  return storedAtMs !== undefined || events.some(({ sentAtMs }) => sentAtMs !== undefined);
+  return (
+    storedAtMs !== undefined || events.some((one) => one.sentAtMs !== undefined || one.hasFailed)
+  );
 }
 
 /** Publish in one statement, whose commit notifies workers, feeds and consoles. */
@@ -93,7 +95,11 @@ export async function publishAndWake({
       ? publishStart(rows, notification, start.machineId, start.subject, schema)
       : hasTimes({ events, storedAtMs })
         ? publishWithTimes(
-            rows.map((row, at) => [...row, events[at]?.sentAtMs ?? null]),
+            rows.map((row, at) => [
+              ...row,
+              events[at]?.sentAtMs ?? null,
+              events[at]?.hasFailed ? 1 : null,
+            ]),
             notification,
             storedAtMs ?? null,
             schema,

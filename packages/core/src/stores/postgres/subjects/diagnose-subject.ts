@@ -21,6 +21,7 @@ import { findOrdersByField } from "../search/find-by-field.ts";
 import type { Sql } from "../sql.ts";
 import { readStory } from "../story/read-story.ts";
 import { reportStory, type StoryReport } from "../story/report-story.ts";
+import { listRetries } from "../traffic/order-events.ts";
 import { compareSubject } from "../traffic/read-usually.ts";
 import { listInputs } from "../workers/list-inputs.ts";
 import { hasExpired } from "./has-expired.ts";
@@ -174,7 +175,10 @@ async function diagnoseInStory(
   const commands =
     isPartial || requesting.size === 0 ? {} : await readCommandFacts(sql, [...requesting]);
   const consumers = await readConsumers(sql, facts);
-  const read = { ...facts, ...commands, consumers, isPartial, readAt: new Date() };
+  const isObserved = !isPartial && facts.instances.length === 0 && facts.observers.length > 0;
+  const retries = isObserved ? await listRetries(sql, subject) : undefined;
+  const events = facts.events.filter(({ seq = "" }) => !retries?.has(seq));
+  const read = { ...facts, ...commands, events, consumers, isPartial, readAt: new Date() };
   const plain = diagnose(read);
   const compared = story.subject === subject ? story.comparison : undefined;
   const found = shownCausesOf(plain.diagnosis).some(

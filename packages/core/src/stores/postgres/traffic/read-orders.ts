@@ -6,17 +6,14 @@ import { typeKeyOf } from "../../../operations/diagnosis/step-summary.ts";
 import { findSender, isFinalType, type KnownServices } from "../../../projects/senders.ts";
 import { listImportedServices } from "../documents/list-services.ts";
 import { escapedJson } from "../escaped-json.ts";
-import { sentAtOf } from "../outbox/event-rows.ts";
 import type { Sql } from "../sql.ts";
 import { LIST_OBSERVERS } from "../subjects/subject-statement.ts";
-
-/** A subject with more events is no order, but something long-lived, such as a customer. */
-const EVENTS_MAX = 200;
+import { EVENTS_MAX, orderEventsOf } from "./order-events.ts";
 
 /** For the event `e`, with the observed topics as $1. */
 export const IS_OBSERVED = "e.topic = ANY ($1::text[]) AND e.machine_id IS NULL";
 /** A backlog is stored topic by topic, so its stored order says nothing. */
-const IS_LIVE = `recorded_at < ${sentAtOf("e")} + interval '2 seconds'`;
+const IS_LIVE = "recorded_at < sent_at + interval '2 seconds'";
 
 const COMPARED = `CASE WHEN e.topic = ANY ($3::text[]) THEN (
   SELECT json_object_agg(path, hashtext(value)) FROM unnest($3::text[], $4::text[]) AS c (topic, path),
@@ -29,25 +26,26 @@ const IS_FOLLOWED = `(
   OR EXISTS (SELECT FROM sagascope.delivery d
              WHERE hashtext(d.subject) = hashtext(s.subject) AND d.subject = s.subject AND d.kind = 'queue' OFFSET 0))`;
 
-/** Each type of a subject's events, by the first time that it was sent. `types` is null if there are none, or too many. */
+/** Each type of a subject's events, by the first time that it was sent. A retry adds no type. `types` is null if there are none, or too many. */
 const ORDERS = `
   SELECT hashtextextended(s.subject, 0)::text AS id, o.types, o.newest[1] AS "lastSeq", o.newest[2] AS "lastAt",
          o.has_published OR ${IS_FOLLOWED} AS "isFollowed"
   FROM unnest($2::text[]) AS s (subject) LEFT JOIN LATERAL (
     SELECT json_agg(json_build_object('topic', topic, 'source', source, 'type', type, 'firstMs', first_ms, 'lastMs', last_ms,
                                       'liveSeq', live_seq, 'compared', compared) ORDER BY first_ms, seq)
-             FILTER (WHERE is_observed) AS types,
+             FILTER (WHERE is_observed AND count > 0) AS types,
            string_to_array((array_agg(newest ORDER BY last_seq DESC) FILTER (WHERE is_observed))[1], '|') AS newest,
            bool_or(NOT is_observed) AS has_published
     FROM (
-      SELECT topic, source, type, is_observed, min(ms) AS first_ms, max(ms) AS last_ms, min(seq) AS seq, max(seq) AS last_seq, count(*),
+      SELECT topic, source, type, is_observed, min(ms) FILTER (WHERE NOT is_retry) AS first_ms, max(ms) AS last_ms,
+             min(seq) AS seq, max(seq) AS last_seq, count(*) FILTER (WHERE NOT is_retry),
              CASE WHEN bool_and(is_live) THEN min(seq) END AS live_seq,
              (array_agg(compared ORDER BY ms, seq) FILTER (WHERE compared IS NOT NULL))[1] AS compared,
              (array_agg(seq || '|' || (to_json(recorded_at) #>> '{}') ORDER BY seq DESC))[1] AS newest
       FROM (
-        SELECT topic, source, type, seq, recorded_at, machine_id IS NULL AS is_observed, ${IS_LIVE} AS is_live,
-               extract(epoch FROM ${sentAtOf("e")}) * 1000 AS ms, ${COMPARED} AS compared
-        FROM sagascope.event e WHERE subject = s.subject AND (${IS_OBSERVED} OR machine_id IS NOT NULL) LIMIT ${EVENTS_MAX + 1}) own
+        SELECT topic, source, type, seq, recorded_at, is_retry, machine_id IS NULL AS is_observed, ${IS_LIVE} AS is_live,
+               extract(epoch FROM sent_at) * 1000 AS ms, ${COMPARED} AS compared
+        FROM ${orderEventsOf("s.subject", `${IS_OBSERVED} OR machine_id IS NOT NULL`)} e OFFSET 0) own
       GROUP BY 1, 2, 3, 4) t
     HAVING sum(count) <= ${EVENTS_MAX}) o ON true`;
 

@@ -1,14 +1,12 @@
-// Samples observed orders with all their events, including repeats. No statement reads an envelope's data.
+// Samples observed orders with all their events, including repeats but not retries. No envelope's data leaves the database.
 
 import { type Process, processOf, type Sequence } from "../../../choreography/process.ts";
 import { groupBy } from "../../../kernel/group-by.ts";
 import { tieBreakerOf } from "../../../operations/diagnosis/tied-events.ts";
 import { findSender, type KnownServices } from "../../../projects/senders.ts";
-import { sentAtOf } from "../outbox/event-rows.ts";
 import type { Sql } from "../sql.ts";
+import { EVENTS_MAX, orderEventsOf } from "./order-events.ts";
 
-/** A subject with more events is no order, but something long-lived, such as a customer. */
-const EVENTS_MAX = 200;
 /** Between half this many events and this many are drawn. The sampled orders have about as many together. */
 const DRAWS_MAX = 16_000;
 
@@ -30,10 +28,10 @@ const SAMPLE = `
   ), begun AS MATERIALIZED (
     SELECT subject FROM drawn d
     WHERE seq = (SELECT seq FROM sagascope.event WHERE subject = d.subject AND ${IS_OBSERVED} ORDER BY seq LIMIT 1))
-  SELECT (SELECT json_agg(json_build_array(topic, source, type, id, ms, live_seq) ORDER BY seq) FROM (
-    SELECT seq, topic, source, type, id, extract(epoch FROM ${sentAtOf("e")}) * 1000 AS ms,
-           CASE WHEN recorded_at < ${sentAtOf("e")} + interval '2 seconds' THEN seq END AS live_seq
-    FROM sagascope.event e WHERE subject = b.subject AND ${IS_OBSERVED} LIMIT ${EVENTS_MAX + 1}) own
+  SELECT (SELECT json_agg(json_build_array(topic, source, type, ms, live_seq) ORDER BY seq) FROM (
+    SELECT seq, topic, source, type, extract(epoch FROM sent_at) * 1000 AS ms,
+           CASE WHEN recorded_at < sent_at + interval '2 seconds' THEN seq END AS live_seq
+    FROM ${orderEventsOf("b.subject", IS_OBSERVED)} e WHERE NOT is_retry) own
     HAVING count(*) <= ${EVENTS_MAX}) AS events
   FROM begun b`;
 
@@ -41,7 +39,6 @@ type EventRow = readonly [
   topic: string,
   source: string,
   type: string,
-  id: string,
   atMs: number,
   liveSeq: number | null,
 ];
@@ -96,11 +93,10 @@ function sequencesOf(known: KnownServices, orders: readonly (readonly EventRow[]
   });
 }
 
-/** By time. A copy that has the id of an earlier event is a redelivery, and no repeat. */
+/** By time. */
 function eventsOf(known: KnownServices, rows: readonly EventRow[]) {
-  return [...groupBy(rows, (row) => JSON.stringify(row.slice(0, 4))).values()]
-    .flatMap((copies) => copies.slice(0, 1))
-    .map(([topic, source, type, , atMs, liveSeq]) => {
+  return rows
+    .map(([topic, source, type, atMs, liveSeq]) => {
       const service = findSender(known, { topic, source, type });
       const key = JSON.stringify([topic, service, type]);
       return { key, kind: { event: type, service, topic }, atMs, liveSeq: liveSeq ?? undefined };
