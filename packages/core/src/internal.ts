@@ -681,7 +681,7 @@ export { HOLD_KEY_PREFIX, hasHeldTimerSql } from "./stores/postgres/timers/timer
 export { indexOrders } from "./stores/postgres/traffic/index-orders.ts";
 export { hasOpenOrders, listOrdersInProgress } from "./stores/postgres/traffic/list-open-orders.ts";
 export { listQuietOrders, type QuietOrders } from "./stores/postgres/traffic/list-quiet-orders.ts";
-export { listRetries } from "./stores/postgres/traffic/order-events.ts";
+export { readRetryTest } from "./stores/postgres/traffic/order-events.ts";
 export { readKnownServices } from "./stores/postgres/traffic/read-orders.ts";
 export { readProcess, type SampledProcess } from "./stores/postgres/traffic/read-process.ts";
 export { findProjectKeyMismatch } from "./stores/postgres/workers/check-seal-keys.ts";

@@ -1,6 +1,6 @@
 import {
   diagnoseSubject,
-  listRetries,
+  readRetryTest,
   readStory,
   type Story,
   shownEnvelopesOf,
@@ -43,7 +43,7 @@ export async function getSubjectPath(
     prisma,
     story.envelopes.map(({ topic }) => topic),
   );
-  const retries = await listRetries(sql, story.subject);
+  const isRetry = await readRetryTest(sql, story.subject);
   return {
     subject: story.subject,
     correlationId: story.correlationId,
@@ -59,7 +59,7 @@ export async function getSubjectPath(
       .map((one) => ({
         ...one,
         service: nameSender(one),
-        ...(retries.has(one.seq) && { isRetry: true as const }),
+        ...(isRetry(one) && { isRetry: true as const }),
       })),
   };
 }

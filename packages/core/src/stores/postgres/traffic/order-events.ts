@@ -47,10 +47,26 @@ export function orderEventsOf(subject: string, condition: string): string {
     SELECT e.*, ${IS_RETRY} AS is_retry FROM own e OFFSET 0)`;
 }
 
-const RETRIES = `SELECT seq::text FROM ${orderEventsOf("$1", "e.machine_id IS NULL")} e WHERE is_retry`;
+const EVENTS = `SELECT seq::text, is_retry AS "isRetry" FROM ${orderEventsOf("$1", "e.machine_id IS NULL")} e`;
 
-/** The `seq` of each of a subject's events that is a retry. */
-export async function listRetries(sql: Sql, subject: string): Promise<ReadonlySet<string>> {
-  const rows = await sql.query<{ seq: string }>("list retried events", RETRIES, [subject]);
-  return new Set(rows.map(({ seq }) => seq));
+interface StoredEvent {
+  readonly seq?: string;
+  readonly subject: string;
+  readonly machineId?: string | null;
+}
+
+/** Returns a function that says whether an event, which was read earlier, is a retry in this subject. */
+export async function readRetryTest(
+  sql: Sql,
+  subject: string,
+): Promise<(event: StoredEvent) => boolean> {
+  const rows = await sql.query<{ seq: string; isRetry: boolean }>("find retried events", EVENTS, [
+    subject,
+  ]);
+  const verdicts = new Map(rows.map(({ seq, isRetry }) => [seq, isRetry]));
+  const steps = rows.filter(({ isRetry }) => !isRetry).length;
+  // Between both ends of an order's long history there are only retries.
+  const isLoop = rows.length > EVENTS_MAX && steps <= EVENTS_MAX;
+  return (event) =>
+    verdicts.get(event.seq ?? "") ?? (isLoop && event.subject === subject && !event.machineId);
 }
