@@ -2,6 +2,8 @@ import { formatDuration } from "./format-duration.ts";
 
 /** The event sent by `client.cancel` and by the "Cancel and compensate" action. */
 export const CANCEL_EVENT = "sagascope.cancel";
+/** The event sent by `client.undo` and by the "Undo" action. */
+export const UNDO_EVENT = "sagascope.undo";
 /** The event recorded in an instance's history for the "Terminate" action. */
 export const TERMINATE_EVENT = "operator.cancel";
 /** The event recorded in an instance's history for the "Restart" action, as the first step of the new run. */
@@ -16,6 +18,7 @@ export function eventWords(event: string): string {
   if (event === "") return "always";
   if (event === "sagascope.start") return "start";
   if (event === CANCEL_EVENT) return "cancel request";
+  if (event === UNDO_EVENT) return "undo request";
   if (event === TERMINATE_EVENT) return "terminated";
   if (event.startsWith("done.state.")) return "done";
   if (event.startsWith("after.")) return afterWords(event);

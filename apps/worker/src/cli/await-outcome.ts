@@ -12,7 +12,7 @@ const POLL_INTERVAL_MS = 250;
 const ITEMS_PAGE = 100;
 
 /** The actions for which the CLI waits for the work that they start, and exits with an error if that work fails. */
-const AWAITED_ACTIONS: readonly unknown[] = ["resume", "compensate"];
+const AWAITED_ACTIONS: readonly unknown[] = ["resume", "compensate", "undo"];
 
 interface Wait {
   readonly client: OperatorClient;
@@ -26,7 +26,7 @@ interface Target {
   readonly subject: string;
 }
 
-/** @throws {CommandFailedError} unless the work that a resume or a cancellation started succeeds in time */
+/** @throws {CommandFailedError} unless the work that a resume, a cancellation or an undo started succeeds in time */
 export async function awaitAction(
   wait: Wait,
   { commandId, report }: Reported<InstanceReport>,
@@ -108,7 +108,8 @@ export async function checkCompensation(
 /** @throws {CommandFailedError} for the first compensation of a finished job that does not succeed in time */
 export async function awaitJobItems(wait: Wait, job: ReplayJobView): Promise<void> {
   const { id, kind, dryRun, outcomes, createdAt } = job;
-  const isAwaited = AWAITED_ACTIONS.includes(kind);
+  // An undo job has itself waited for the compensations, and counted those that failed.
+  const isAwaited = AWAITED_ACTIONS.includes(kind) && kind !== "undo";
   if (dryRun || !(isAwaited || outcomes.requested)) return;
   let items = await wait.client.listItems(id, true, ITEMS_PAGE);
   while (items.length > 0) {
@@ -128,7 +129,7 @@ export async function awaitJobItems(wait: Wait, job: ReplayJobView): Promise<voi
 }
 
 function nameOf(kind: string, { machineId, subject }: Target): string {
-  return `the ${kind === "resume" ? kind : "cancellation"} of ${machineId}/${subject}`;
+  return `the ${kind === "compensate" ? "cancellation" : kind} of ${machineId}/${subject}`;
 }
 
 /** For a job's item, whose command may be gone. */

@@ -29,6 +29,7 @@ import {
   instancesSend,
   instancesSkip,
   instancesTerminate,
+  instancesUndo,
 } from "./commands/instance-actions.ts";
 import { instancesList, instancesNote, instancesShow } from "./commands/instances.ts";
 import { instancesFailures } from "./commands/instances-failures.ts";
@@ -94,6 +95,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "instances failures": instancesFailures,
   "instances restart": instancesRestart,
   "instances compensate": instancesCompensate,
+  "instances undo": instancesUndo,
   "instances terminate": instancesTerminate,
   "instances rewind": instancesRewind,
   "instances migrate": instancesMigrate,

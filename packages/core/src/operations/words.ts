@@ -168,6 +168,7 @@ const ACTIONS = {
     description:
       "Runs the compensations of a completed saga in reverse, with its original input and results. It ends as cancelled.",
     onStep: ["undo {saga}", "undoing {saga}"],
+    inBulk: ["Undo {saga}", "undone"],
   },
   "abandon-pivot": {
     label: "Cancel and compensate",
@@ -337,6 +338,7 @@ type Outcome = readonly [standing: Standing, actual: string, predicted?: string]
 type JobOutcome =
   | "past_failed_step"
   | "failed_again"
+  | "compensation_failed"
   | "became_unknown"
   | "repaired_elsewhere"
   | "resolved_without_replay"
@@ -364,6 +366,7 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
   became_unknown: ["failure", "outcome now unknown"],
   dead_lettered: ["failure", "failed again", "would fail again"],
   failed_again: ["failure", "failed again"],
+  compensation_failed: ["failure", "compensation failed"],
   failed: ["failure", "failed", "would fail"],
   refused: ["failure", "refused", "would be refused"],
 } satisfies Record<ReplayOutcome | JobOutcome, Outcome>;
@@ -401,6 +404,7 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   lost: "the command or its instance was deleted before the result was recorded",
   became_unknown: "the call may have taken effect, and has a new dead letter",
   failed_again: "see the instance for its error",
+  compensation_failed: "the saga is not fully undone: repair it on its page",
   failed: "no error was recorded",
 } satisfies Partial<Record<ReplayOutcome | JobOutcome, string>>;
 

@@ -44,6 +44,7 @@ export const BULK_ACTIONS = [
   "compensate",
   "restart",
   "retry",
+  "undo",
 ] as const;
 export type BulkActionKind = (typeof BULK_ACTIONS)[number];
 

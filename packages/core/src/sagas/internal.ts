@@ -52,6 +52,7 @@ export {
   hasRolledBack,
   isStepState,
   isTerminated,
+  isUndoneAfterCompletion,
   withoutListeners,
 } from "./saga-state.ts";
 export type { StepFacts } from "./step-facts.ts";

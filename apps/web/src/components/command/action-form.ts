@@ -19,7 +19,7 @@ export interface ActionForm {
   readonly version: string;
   /** For a migration, maps old state paths to new ones. An empty value keeps the path. */
   readonly states: Readonly<Record<string, string>>;
-  /** Whether a migration or restart overrides the checks that its dry run has failed. */
+  /** Whether a migration, restart or undo overrides the checks that its dry run has failed. */
   readonly force?: boolean;
   /** Steps that a restart may run twice. */
   readonly repeat: readonly string[];
@@ -68,6 +68,8 @@ export function readForm(kind: ActionKind, form: ActionForm): ParsedActionForm {
     case "retry":
     case "cancel":
       return order({ kind });
+    case "undo":
+      return order({ kind, ...(form.force && { force: true }) });
     case "restart":
       return order({
         kind,

@@ -8,6 +8,7 @@ export const ACTION_KINDS = [
   "resume",
   "skip",
   "compensate",
+  "undo",
   "cancel",
   "restart",
   "rewind",

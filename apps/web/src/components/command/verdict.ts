@@ -82,6 +82,11 @@ export function verdictOf(report: Report): Verdict {
     const detail = "A step may run twice, or never be compensated.";
     return { title, detail, ...STANDING_STYLES.warning };
   }
+  if (kind === "undo" && isForced && dryRun) {
+    const title = "Would undo by force";
+    const detail = "A compensation whose provider has forgotten the step’s key may do nothing.";
+    return { title, detail, ...STANDING_STYLES.warning };
+  }
   const action = actionOf(report);
   // The end of a backoff only starts an attempt.
   const isAttempt = kind === "retry" && action === "instance" && report.outcome === "processed";

@@ -66,7 +66,7 @@ export function outlineOf(
 ): Outline {
   const outline = causeOutline(cause, wordingAt(now));
   return isOwnCancellation(cause)
-    ? { ...outline, lead: cancelledText(cause.at.machineId, cancellation ?? {}) }
+    ? { ...outline, lead: cancelledText(cause.at, cancellation ?? {}) }
     : outline;
 }
 
@@ -98,16 +98,22 @@ export function backgroundOf(cause: Cause, cancellation: Cancellation = {}): str
   const top = topOf(cause);
   const { machineId, ending } = top;
   const { cancelReason } = cancellation;
-  if (top.cancellation === "compensating") return cancelledText(machineId, { cancelReason });
+  if (top.cancellation === "compensating") return cancelledText(top, { cancelReason });
   if (top.cancellation !== undefined)
     return `${cancellationNote(top, undefined, PIVOT_LABEL)}${cancelReason ? ` Reason: ${cancelReason}` : ""}`;
   if (ending === undefined || !addsToProblem(cause, ending)) return undefined;
-  if (ending.kind === "cancelled") return cancelledText(machineId, cancellation);
+  if (ending.kind === "cancelled") return cancelledText(top, cancellation);
   return `${machineId} ${endClause(top, { ...withFailedItem(ending), failedCompensation: undefined })}.`;
 }
 
-function cancelledText(name: string, { cancelReason, wasCompleted }: Cancellation): string {
-  return `${name} ${wasCompleted ? "completed, but was then" : "was"} cancelled${because(cancelReason)}.`;
+function cancelledText(
+  { machineId, isUndone, ending }: Cause["at"],
+  { cancelReason, wasCompleted }: Cancellation,
+): string {
+  const why = because(cancelReason);
+  if (isUndone)
+    return `${machineId} completed, but ${ending ? "was then" : "is being"} undone${why}.`;
+  return `${machineId} ${wasCompleted ? "completed, but was then" : "was"} cancelled${why}.`;
 }
 
 /** The errors that {@link headlineOf} and {@link backgroundOf} show. */

@@ -145,7 +145,7 @@ export function jobSucceededLabel({ kind, dryRun }: Pick<Job, "kind" | "dryRun">
  * step that had failed.
  */
 function inFlightLabel({ kind, dryRun }: Pick<Worded, "kind"> & Pick<Job, "dryRun">): string {
-  return (kind === "restart" || kind === "retry") && !dryRun ? "awaiting outcome" : "in flight";
+  return ["restart", "retry", "undo"].includes(kind) && !dryRun ? "awaiting outcome" : "in flight";
 }
 
 function failedLabel({ dryRun }: Pick<Job, "dryRun">): string {

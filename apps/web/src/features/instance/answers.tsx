@@ -50,7 +50,9 @@ function stateAnswer({ instance, states, step, isLive, graph }: Moment): Answer 
           {instance.phaseDetail === "terminated"
             ? "terminated"
             : instance.phase === "cancelled"
-              ? "cancelled"
+              ? instance.undo
+                ? "undone"
+                : "cancelled"
               : "ended"}{" "}
           <Time at={instance.finishedAt} />, took {took}
         </>

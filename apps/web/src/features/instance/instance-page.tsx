@@ -36,6 +36,7 @@ import { Relatives } from "./components/relatives.tsx";
 import { RestartNotice } from "./components/restart-notice.tsx";
 import { StepSlider } from "./components/step-slider.tsx";
 import { TimersCard } from "./components/timers-card.tsx";
+import { UndoNotice } from "./components/undo-notice.tsx";
 import type { DrawnChart, Instance } from "./instance.ts";
 import { NewerVersionNote } from "./newer-version-note.tsx";
 import { SagaView } from "./saga/saga-view.tsx";
@@ -216,6 +217,7 @@ function InstanceDetails(props: InstanceDetailsProps) {
     <>
       <Relatives parent={instance.parent} calls={isSaga ? [] : instance.calls} />
       <RestartNotice moment={moment} />
+      <UndoNotice moment={moment} />
       <InstanceNotices instance={instance} />
     </>
   );

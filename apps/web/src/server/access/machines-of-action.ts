@@ -102,6 +102,7 @@ const MACHINES_OF: Readonly<Record<string, MachinesOf>> = {
   "operations.skip": ofInstance,
   "operations.record": ofInstance,
   "operations.compensate": ofInstance,
+  "operations.undo": ofInstance,
   "operations.terminate": ofInstance,
   "operations.cancel": ofInstance,
   "operations.restart": ofInstance,

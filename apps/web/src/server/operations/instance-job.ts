@@ -32,7 +32,7 @@ import { chooseSource, listChartNames } from "../reads/instances/instance-source
 import { isAmong, matchingInstances } from "../reads/instances/matching-instances.ts";
 import { getJob } from "./replay-job.ts";
 
-/** The phases in which restart is the only action that applies to an instance. */
+/** The phases in which only a restart or an undo applies to an instance. */
 const SETTLED_PHASES: readonly string[] = ["completed", "compensated", "cancelled"];
 
 /** The instance list's filter for one machine, optionally narrowed to some subjects. */
@@ -93,10 +93,7 @@ async function listTargets(
   const named = subjects
     ? Prisma.sql`AND i.subject = ANY (${[...subjects]}::text[])`
     : Prisma.empty;
-  const isRestart = action.kind === "restart";
-  const applies = isRestart
-    ? Prisma.sql`(i.machine_id, i.subject) IN (SELECT machine_id, subject FROM sagascope.saga_failure)`
-    : Prisma.sql`(i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`;
+  const { condition: applies, hasPhase } = eligibilityOf(action);
   // A job that only asks about pending calls must not start another call's attempt.
   const retrying =
     action.kind === "retry"
@@ -110,13 +107,37 @@ async function listTargets(
   const condition = Prisma.sql`${source.condition} ${named} ${retrying} ${ofCause} AND ${applies}`;
   const place = source.place && {
     ...source.place,
-    phases: source.place.phases.filter((phase) => isRestart || !SETTLED_PHASES.includes(phase)),
+    phases: source.place.phases.filter(hasPhase),
   };
   const columns = Prisma.sql`i.subject, i.revision`;
   const wanted = { columns, order: "oldest", limit: SELECTED_INSTANCES_MAX + 1 } as const;
   return prisma.$queryRaw<InstanceTarget[]>(
     matchingInstances({ ...source, place, condition }, wanted),
   );
+}
+
+/** The instances `i` that an action can apply to, and the phases that they may be in. */
+function eligibilityOf(action: BulkAction): {
+  readonly condition: Prisma.Sql;
+  readonly hasPhase: (phase: string) => boolean;
+} {
+  switch (action.kind) {
+    case "restart":
+      return {
+        condition: Prisma.sql`(i.machine_id, i.subject) IN (SELECT machine_id, subject FROM sagascope.saga_failure)`,
+        hasPhase: () => true,
+      };
+    case "undo":
+      return {
+        condition: Prisma.sql`(i.status = 'done' AND i.phase = 'completed')`,
+        hasPhase: (phase) => phase === "completed",
+      };
+    default:
+      return {
+        condition: Prisma.sql`(i.status = 'active' OR (${appliesToFailed(action)}::boolean AND i.status = 'done' AND i.phase = 'failed'))`,
+        hasPhase: (phase) => !SETTLED_PHASES.includes(phase),
+      };
+  }
 }
 
 /**

@@ -92,3 +92,12 @@ export function shownErrors(errors: unknown, redactor: Redactor, context?: unkno
     ...(isAfterSuccess(error) && { isAfterSuccess: true }),
   }));
 }
+
+/** The reason that was given with a saga's cancellation or undo, masked. */
+export function shownCancelReason(snapshot: unknown, redactor: Redactor): string | undefined {
+  const context = shownContext(snapshot, redactor).value as {
+    readonly cancellation?: { readonly reason?: unknown };
+  } | null;
+  const reason = context?.cancellation?.reason;
+  return typeof reason === "string" ? redactor.redactErrorText(reason, snapshot) : undefined;
+}

@@ -151,6 +151,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "machines.verify": "view",
   "operations.compensate": "operate",
   "operations.cancel": "operate",
+  "operations.undo": "operate",
   "operations.terminate": "operate",
   "operations.command": "view",
   "operations.migrate": "operate",

@@ -153,6 +153,7 @@ const CHANGES: readonly Case[] = [
   [`instances resume $paused --if-state kept.00000000 ${REAL}`, 2, { outcome: "refused" }],
   ["instances retry $retrying", 0],
   ["instances restart $failed", 0],
+  ["instances undo $failed --force", 2, { kind: "undo", outcome: "refused" }],
   ["instances rewind $waiting 1", 0],
   ["instances migrate $waiting", 2, { outcome: "refused" }],
   [`instances compensate $waiting ${REAL}`, 0],
@@ -165,6 +166,7 @@ const CHANGES: readonly Case[] = [
   ...[
     "retry",
     "restart",
+    "undo --force",
     "resume --phase running",
     "compensate --state shipment",
     "compensate --state nothing",

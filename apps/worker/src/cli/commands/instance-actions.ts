@@ -126,6 +126,17 @@ export const instancesCompensate = defineCommand({
     }),
 });
 
+export const UNDO_FORCE_HELP = "accept that the saga's undo window has passed";
+
+export const instancesUndo = defineCommand({
+  summary: "Undo a completed saga: run its compensations in reverse. It ends as cancelled.",
+  usage: `KEY [--force] ${CONSENT}`,
+  arguments: ["KEY"],
+  options: { ...OPTIONS, force: flag(UNDO_FORCE_HELP) },
+  run: (invocation) =>
+    act(invocation, { kind: "undo", ...(invocation.options.force && { force: true }) }),
+});
+
 export const instancesTerminate = defineCommand({
   summary:
     "End an instance at once, without compensation. To compensate, use instances compensate.",

@@ -13,10 +13,13 @@ import {
   REPEAT_HELP,
   RESTART_FORCE_HELP,
   readPayload,
+  UNDO_FORCE_HELP,
 } from "./instance-actions.ts";
 import { PHASES } from "./instances.ts";
 
-const FORCE = flag(`migrate: ${FORCE_HELP}; restart: ${RESTART_FORCE_HELP}`);
+const FORCE = flag(
+  `migrate: ${FORCE_HELP}; restart: ${RESTART_FORCE_HELP}; undo: ${UNDO_FORCE_HELP}`,
+);
 
 const FILTER_OPTIONS = {
   machine: text("instances of this machine (required)"),
@@ -35,6 +38,7 @@ const ACTIONS = [
   "send",
   "resume",
   "compensate",
+  "undo",
   "terminate",
   "migrate",
   "restart",
@@ -50,6 +54,7 @@ const ACTION_OPTIONS = {
   },
   resume: { call: text("resume: the call to retry, if several failed") },
   compensate: {},
+  undo: { force: FORCE },
   cancel: {},
   retry: {},
   restart: { repeat: commaList(`restart: ${REPEAT_HELP}`), force: FORCE },
@@ -75,7 +80,7 @@ export const instancesSelect = defineCommand({
   summary:
     "Freeze a selection of instances that match a filter, for a bulk action. Run it with replay-job start.",
   usage:
-    "send|resume|compensate|terminate|migrate|restart|retry --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--retrying FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…] [--force]",
+    "send|resume|compensate|undo|terminate|migrate|restart|retry --machine ID [--chart-version V] [--state S] [--phase P] [--field NAME=VALUE] [--subjects A,B] [--preview ID] [--failure FINGERPRINT] [--retrying FINGERPRINT] [--from TIME] [--repeat STEP,…] [--event E --payload JSON] [--to VERSION --states OLD=NEW,…] [--force]",
   arguments: ["ACTION"],
   options: OPTIONS,
   run: async (invocation) => {
@@ -108,6 +113,8 @@ async function actionOf(invocation: Invocation<typeof OPTIONS, "ACTION">): Promi
     case "cancel":
     case "retry":
       return { kind };
+    case "undo":
+      return { kind, ...(options.force && { force: true }) };
     case "restart":
       return { kind, repeat: options.repeat, ...(options.force && { force: true }) };
     case "migrate":

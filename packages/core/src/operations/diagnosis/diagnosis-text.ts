@@ -471,11 +471,12 @@ function producerSentence(problem: ProblemOf<"awaits-event">): string {
 
 /** What a cancellation means for a saga that is still active. */
 export function cancellationNote(
-  { cancellation }: Situation,
+  { cancellation, isUndone }: Situation,
   above?: Link,
   pivot = "pivot",
 ): string {
   if (cancellation === undefined || (above?.kind === "child" && above.isCompensation)) return "";
+  if (isUndone) return "It had completed, and is being undone.";
   if (cancellation === "compensating") return "It is compensating because it was cancelled.";
   if (cancellation === "pivot")
     return `Its cancellation was requested, and applies only if the ${pivot} has no effect.`;

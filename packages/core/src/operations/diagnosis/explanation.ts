@@ -62,6 +62,8 @@ export interface Situation {
   readonly isCompensating?: true | undefined;
   /** For an active saga that has accepted a cancellation: what its compensation waits for. */
   readonly cancellation?: "compensating" | "pivot" | "request" | "calls" | undefined;
+  /** For a saga that had completed when an undo began to compensate it. */
+  readonly isUndone?: true | undefined;
   /** For a saga that its `cancelAfterMs` can still cancel: when, in ISO 8601. */
   readonly cancelAt?: string | undefined;
   readonly ending?: Ending | undefined;

@@ -31,7 +31,7 @@ export function endClause(
   const why = endedByText(ending);
   if (failedCompensation !== undefined) {
     const first =
-      kind === "cancelled"
+      kind === "cancelled" && !at.isUndone
         ? `was cancelled${because(ending.reason)}`
         : endClause(at, { ...ending, failedCompensation: undefined });
     return `${first}, and the compensation of ${failedCompensation} failed${because(compensationError)}`;
@@ -42,6 +42,7 @@ export function endClause(
     case "terminated":
       return `was terminated ${whereText(at)}${isBrief ? "" : ", without compensation"}`;
     case "cancelled":
+      if (at.isUndone) return "completed, but was then undone";
       return `was cancelled${isBrief ? "" : " with compensation"}${because(ending.reason)}`;
     case "dead-letter-state":
       return `ended in the dead-letter state ${states}${why}`;

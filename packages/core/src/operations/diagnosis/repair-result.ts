@@ -60,7 +60,12 @@ export interface RepairedInstance {
 /** The status of a repair, with the reason if the diagnosis does not show it. */
 export type RepairVerdict = Pick<RepairResult, "status" | "detail" | "isDeferred">;
 
-const STEPPING: readonly string[] = ["resume", "compensate", "skip"];
+const STEPPING: readonly string[] = ["resume", "compensate", "undo", "skip"];
+
+/** Whether an action asks a saga to compensate. */
+export function isCancellation(kind: string): boolean {
+  return kind === "compensate" || kind === "undo";
+}
 
 /** @param parameters - the command's stored parameters, or its action */
 export function repairOf(kind: string, report: CommandReport, parameters: object): Repair {
@@ -89,7 +94,7 @@ export function scopeOf(
 }
 
 /**
- * The only place that decides whether a resume, a cancellation or a skip has succeeded.
+ * The only place that decides whether a resume, a cancellation, an undo or a skip has succeeded.
  *
  * @param line - the instance that the command acted on, followed by its ancestors; empty if it no longer exists
  */
@@ -110,7 +115,7 @@ export function judgeRepair(repair: Repair, line: readonly RepairedInstance[]): 
     return { status: "failed", detail: DEFERRED, isDeferred: true };
   if (statuses.includes("failed")) return { status: "failed" };
   // A saga that completes or passes its pivot has kept its effects. Any other machine may handle a cancellation by completing.
-  if (repair.kind !== "compensate" || !own.isSaga || !goesForward(own))
+  if (!isCancellation(repair.kind) || !own.isSaga || !goesForward(own))
     return { status: "succeeded" };
   const what = own.phase === "completed" ? "completed" : "passed its pivot";
   return { status: "failed", detail: `the saga ${what} before the cancellation could take effect` };
@@ -120,7 +125,7 @@ const DEFERRED =
   "the cancellation is recorded, and compensation starts once the step that has stopped is retried or settled";
 
 function isDeferred({ kind }: Repair, { isCancelling, phase }: RepairedInstance): boolean {
-  return kind === "compensate" && isCancelling === true && phase === "running";
+  return isCancellation(kind) && isCancelling === true && phase === "running";
 }
 
 function goesForward({ phase }: RepairedInstance): boolean {
@@ -137,7 +142,7 @@ function statusOfOwn(instance: RepairedInstance, repair: Repair): RepairStatus {
   if (hasStopped(instance)) return isResuming ? "running" : "failed";
   // A resume is not responsible for the unknown outcome of an earlier step.
   // An abandoned pivot keeps its unknown outcome, which the operator has accepted.
-  if (isOutcomeUnknown && kind === "compensate" && !isPivotAbandoned) return "failed";
+  if (isOutcomeUnknown && isCancellation(kind) && !isPivotAbandoned) return "failed";
   if (awaitsReplyIn !== undefined) {
     if (states.includes(awaitsReplyIn)) return "running";
     return goesForward(instance) ? "succeeded" : "failed";
@@ -150,7 +155,7 @@ function statusOfOwn(instance: RepairedInstance, repair: Repair): RepairStatus {
 function statusOfAncestor(instance: RepairedInstance, { kind, hasStepped }: Repair): RepairStatus {
   const { phase, above, isResuming, phasesBelow = [] } = instance;
   // A parent treats its child's cancellation as a failed call, and a retried call has no follow-up command.
-  if (above !== undefined && (kind === "compensate" || !hasStepped)) return "succeeded";
+  if (above !== undefined && (isCancellation(kind) || !hasStepped)) return "succeeded";
   if (isResuming) return "running";
   if (above !== undefined) {
     if (!above.hasMoved) return "succeeded";

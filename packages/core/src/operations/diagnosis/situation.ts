@@ -64,6 +64,7 @@ export function situationOf(facts: SubjectFacts, instance: InstanceFacts): Situa
     awaitedEvents: current?.[0]?.events,
     isCompensating: current?.some(({ isAtCompensation }) => isAtCompensation) || undefined,
     cancellation: cancellationOf(instance),
+    ...(instance.isUndone && { isUndone: true }),
     ...(instance.cancelAt && canBeCancelled && { cancelAt: instance.cancelAt.toISOString() }),
     ending: status === "active" ? undefined : endingOf(facts, instance),
   };

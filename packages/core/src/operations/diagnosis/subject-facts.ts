@@ -63,6 +63,8 @@ export interface InstanceFacts extends Position {
   readonly heldBecause?: string | undefined;
   /** Whether the instance is an active saga that has accepted a cancellation. */
   readonly isCancelling?: boolean | undefined;
+  /** Whether the instance is a saga that had completed when an undo began to compensate it. */
+  readonly isUndone?: true | undefined;
   /** Set for a saga that has ended because a step or a compensation failed. */
   readonly failure?: FailureFacts | undefined;
   /** For a completed saga: the `forEach` steps that tolerated items which did not succeed. */

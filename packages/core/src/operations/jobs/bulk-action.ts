@@ -19,6 +19,7 @@ export type BulkAction =
   | { readonly kind: "retry" }
   | { readonly kind: "cancel" }
   | { readonly kind: "compensate" }
+  | { readonly kind: "undo"; readonly force?: boolean }
   | { readonly kind: "restart"; readonly repeat?: readonly string[]; readonly force?: boolean }
   | {
       readonly kind: "migrate";
@@ -52,7 +53,7 @@ export function parseBulkAction({ kind, ...parameters }: BulkAction): BulkAction
 
 /**
  * Whether the action also applies to instances that ended in a dead-letter state, which only resume does. Otherwise
- * actions apply to active instances, except restart, which applies only to failed sagas.
+ * actions apply to active instances, except restart, which applies only to failed sagas, and undo, only to completed ones.
  */
 export function appliesToFailed({ kind }: Pick<BulkAction, "kind">): boolean {
   return kind === "resume";

@@ -55,7 +55,7 @@ export function endedStateOf(
  * count towards neither the canary nor the failure limit.
  */
 function untriedOutcomesOf({ kind }: Pick<ReplayJobRecord, "kind">): readonly string[] {
-  if (kind === "restart" || kind === "lookup") return ["old_key", "refused"];
+  if (kind === "restart" || kind === "undo" || kind === "lookup") return ["old_key", "refused"];
   if (kind === "resolve") return ["evidence_changed"];
   return kind === "retry" ? ["old_key", "ignored"] : ["old_key"];
 }

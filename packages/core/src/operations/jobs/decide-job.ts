@@ -35,7 +35,7 @@ function duringCanary(
   check: CanaryCheck | undefined,
 ): JobDecision {
   const { canary, canaryWaitMs = 0, handedOut, counts, letters, sends, lately } = job;
-  const refused = job.kind === "restart" ? (job.outcomes.refused ?? 0) : 0;
+  const refused = job.kind === "restart" || job.kind === "undo" ? (job.outcomes.refused ?? 0) : 0;
   // After a resume with a new canary, the job's totals include the earlier one.
   const failed = Math.min(counts.failed - refused, lately.failed);
   if (failed > 0 && counts.open === 0) {

@@ -79,8 +79,8 @@ function NotAllowed(props: { readonly roleName: string; readonly onClose: () => 
     <Dialog open onClose={props.onClose} label="You may not act on instances">
       <p className="px-5 py-4">
         Your role, {props.roleName}, is not allowed to. Sending events, resuming, skipping,
-        cancelling, terminating, rewinding and migrating require the operate permission. Ask someone
-        who manages users.
+        cancelling, undoing, terminating, rewinding and migrating require the operate permission.
+        Ask someone who manages users.
       </p>
     </Dialog>
   );

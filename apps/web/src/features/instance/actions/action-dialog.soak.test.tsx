@@ -107,7 +107,7 @@ describe("ActionDialog", () => {
         .map(({ textContent }) => textContent);
     expect(offered()).toEqual(["Send event", "Terminate"]);
     fireEvent.click(button("More actions"));
-    expect(offered()).toHaveLength(9);
+    expect(offered()).toHaveLength(10);
   });
 
   it("offers to force a refused migration, and withdraws the force when the mapping changes", async () => {

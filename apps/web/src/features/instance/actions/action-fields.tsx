@@ -39,6 +39,7 @@ export function ActionFields({ kind, ...props }: FieldsProps & { readonly kind: 
     case "skip":
       return <SkipFields {...props} />;
     case "retry":
+    case "undo":
       return null;
     case "compensate":
       return <CancelFields {...props} />;

@@ -15,7 +15,8 @@ it.each<[string, Partial<Instance>, string[]]>([
   ["steps.charge", { shownStatus: "paused" }, ["resume", "compensate", "cancel"]],
   ["failed", { status: "done", phase: "compensated" }, ["restart"]],
   ["compensationFailed", { status: "done", phase: "failed" }, ["resume", "skip"]],
-  ["completed", { status: "done", phase: "completed" }, []],
+  ["completed", { status: "done", phase: "completed" }, ["undo"]],
+  ["failed", { status: "cancelled", phase: "cancelled" }, []],
 ])("a saga in %s is offered what applies, with nothing preselected", (state, facts, kinds) => {
   const states = [state];
   const history = { steps: [makeStep(1, { states })] };

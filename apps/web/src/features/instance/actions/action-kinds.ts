@@ -81,6 +81,7 @@ export function applicableKinds(moment: Moment): readonly ActionKind[] {
     compensate:
       instance.phase === "running" &&
       (isSaga ? pivotOf(moment)?.position !== "passed" : events.now.includes(CANCEL_EVENT)),
+    undo: isSaga && instance.phase === "completed" && instance.parent === undefined,
     cancel: isActive,
     restart: isSaga && instance.phase === "compensated" && hasRolledBack(instance),
     rewind: !isLive || (!isSaga && instance.shownStatus === "stuck"),

@@ -53,6 +53,7 @@ export function InstanceTitle(props: {
         {versionSuffix(version)}
       </Chip>
       <StatusBadge of={instance} />
+      {instance.undo && <Chip>undo after completion</Chip>}
       <StatusCaveat instance={instance} />
       {moment.isLive && <DifferingStatus subject={subject} machineId={machineId} />}
     </PageTitle>

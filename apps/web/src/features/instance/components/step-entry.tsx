@@ -1,6 +1,6 @@
 import { compensationStateLabel, roundStateLabel } from "@sagascope/core/internal/sagas";
 import { cx } from "@/lib/cx.ts";
-import { CANCEL_EVENT, eventWords, TERMINATE_EVENT } from "@/lib/event-words.ts";
+import { CANCEL_EVENT, eventWords, TERMINATE_EVENT, UNDO_EVENT } from "@/lib/event-words.ts";
 import { formatDuration } from "@/lib/format-duration.ts";
 import { formatPlural } from "@/lib/format-number.ts";
 import { paths } from "@/lib/paths.ts";
@@ -100,7 +100,8 @@ function describeTransition(step: Step, graph: Moment["graph"]): string {
   if (step.event === TERMINATE_EVENT)
     return `in ${step.states.join(" and ")}, without compensation`;
   // A saga handles cancellation at its root, whose path is empty, so skip that transition.
-  const first = step.transitions.find(({ from }) => from !== "" || step.event !== CANCEL_EVENT);
+  const isRequest = step.event === CANCEL_EVENT || step.event === UNDO_EVENT;
+  const first = step.transitions.find(({ from }) => from !== "" || !isRequest);
   // In this case only a child machine took a transition. The child's state paths are prefixed with its name and are not
   // among the instance's own states.
   if (step.entered.length === 0 && first?.to.length)
@@ -127,6 +128,7 @@ function summarizeStep(step: Step, afterMs: number | undefined): string {
   const published = step.published.length + step.morePublished;
   return [
     `revision ${step.revision}${step.causeType ? `, from ${step.causeType}` : ""}`,
+    step.actor && `by ${step.actor}`,
     step.phase === "cancelled" && step.event !== TERMINATE_EVENT && "ended as cancelled",
     afterMs !== undefined && `${formatDuration(afterMs)} later`,
     changed > 0 && `${formatPlural(changed, "field")} changed`,

@@ -12,7 +12,7 @@ import {
   parentOf,
   withShownStatus,
 } from "@sagascope/core/internal";
-import { hasAcceptedCancellation } from "@sagascope/core/internal/sagas";
+import { hasAcceptedCancellation, isUndoneAfterCompletion } from "@sagascope/core/internal/sagas";
 import type { Retry, ShownStatus } from "@sagascope/core/internal/status";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
@@ -24,7 +24,7 @@ import {
   scopeValues,
 } from "../conversations/conversation-scope.ts";
 import { InstanceNotFoundError } from "../errors.ts";
-import { readRedaction, type Shown, shownContext } from "../redacted.ts";
+import { readRedaction, type Shown, shownCancelReason, shownContext } from "../redacted.ts";
 import { getSagaModels } from "../sagas/read-saga.ts";
 import { type CallView, listCalls } from "./list-calls.ts";
 import { listChildMachines } from "./list-child-machines.ts";
@@ -62,6 +62,8 @@ export interface InstanceView {
   readonly status: string;
   readonly phase: string;
   readonly phaseDetail?: PhaseDetail | undefined;
+  /** Set for a saga that had completed when an undo began to compensate it. Its `reason` is masked. */
+  readonly undo?: { readonly reason: string | undefined };
   readonly stepRemainders?: readonly StepRemainders[] | undefined;
   readonly states: readonly string[];
   readonly correlationId: string;
@@ -186,6 +188,10 @@ export async function getInstance(
     newerVersion: newerVersion(row, present),
     context: shownContext(snapshot, redaction.of(machineId)),
     phaseDetail: phaseDetailOf(row, saga && hasAcceptedCancellation(snapshot)),
+    ...(saga &&
+      isUndoneAfterCompletion(snapshot) && {
+        undo: { reason: shownCancelReason(snapshot, redaction.of(machineId)) },
+      }),
     stepRemainders: saga && (await readStepRemainders(prisma, saga, row)),
     attention: attentionOf(facts, readAt),
     ...(await readHolds(prisma, row)),

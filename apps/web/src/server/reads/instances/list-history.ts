@@ -27,6 +27,8 @@ export interface StepView {
   readonly causeType: string | undefined;
   /** The reference that selects the causing envelope on the conversation page. */
   readonly causeRef?: string | undefined;
+  /** The operator whose command caused the step, while that command is still recorded. */
+  readonly actor?: string | undefined;
   readonly event: string;
   readonly transitions: readonly TakenTransition[];
   readonly entered: readonly string[];
@@ -74,10 +76,11 @@ export async function listHistory(
   const rows = await restoreSnapshots(fromPrisma(prisma), { machineId, subject }, stored);
   const shown = rows.length > STEPS_MAX ? rows.slice(1) : rows;
   const more = rows.length > STEPS_MAX;
-  const [redaction, published, causes, earlier] = await Promise.all([
+  const [redaction, published, causes, actors, earlier] = await Promise.all([
     readRedaction(prisma),
     listPublished(prisma, own, { from: shown[0]?.revision ?? 0, to: shown.at(-1)?.revision ?? 0 }),
     findCauses(prisma, shown),
+    findActors(prisma, shown),
     more ? tallySteps(prisma, own, shown[0]?.revision ?? 0) : undefined,
   ]);
   const redactor = redaction.of(machineId);
@@ -99,6 +102,7 @@ export async function listHistory(
       ...(withoutEffect === undefined ? {} : { withoutEffect }),
       causeType: causes.get(row.revision)?.type,
       causeRef: causes.get(row.revision)?.ref,
+      ...(row.causeKind === "command" && { actor: actors.get(row.causeId) }),
       published: published.get(row.revision)?.published ?? [],
       morePublished: published.get(row.revision)?.more ?? 0,
     };
@@ -148,6 +152,20 @@ function toStep(row: HistoryRow, before: JsonValue, after: JsonValue) {
 function changesNothing({ causeKind, entered, transitions }: ReturnType<typeof toStep>): boolean {
   const isInert = transitions.every(({ to, actions }) => to.length === 0 && actions.length === 0);
   return causeKind === "event" && entered.length === 0 && isInert;
+}
+
+/** The operators whose commands caused these steps, by command id. */
+async function findActors(
+  prisma: PrismaClient,
+  rows: readonly HistoryRow[],
+): Promise<ReadonlyMap<string, string>> {
+  const ids = rows.flatMap(({ causeKind, causeId }) => (causeKind === "command" ? causeId : []));
+  if (ids.length === 0) return new Map();
+  const commands = await prisma.operatorCommand.findMany({
+    where: { id: { in: ids } },
+    select: { id: true, actor: true },
+  });
+  return new Map(commands.map(({ id, actor }) => [id, actor]));
 }
 
 const FIND_CAUSES = `

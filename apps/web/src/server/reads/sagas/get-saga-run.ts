@@ -13,7 +13,7 @@ import type { PrismaClient } from "@sagascope/database";
 import { RESTART_EVENT } from "../../../lib/event-words.ts";
 import { awaitedServiceOf, itemCountsOf, pendingOf } from "../instances/list-calls.ts";
 import { getOwnSteps } from "../instances/own-steps.ts";
-import { shownContext } from "../redacted.ts";
+import { shownCancelReason } from "../redacted.ts";
 import { buildSagaRun } from "./build-saga-run.ts";
 import { readChildren, readChildStops } from "./read-family.ts";
 import { readSaga, type SagaKey } from "./read-saga.ts";
@@ -93,14 +93,8 @@ export async function getSagaRun(prisma: PrismaClient, key: SagaKey): Promise<Fa
     mustRepeat: instance.status === "done" ? stepsToRepeat(saga, stored.ledger) : [],
     steps: built.steps.map((step) => ({ ...step, ...children.get(step.name) })),
   };
-  if (!run.isCancelled) return run;
-  const context = shownContext(instance.snapshot, redactor).value as {
-    readonly cancellation?: { readonly reason?: unknown };
-  } | null;
-  const reason = context?.cancellation?.reason;
-  return typeof reason === "string"
-    ? { ...run, cancelReason: redactor.redactErrorText(reason, instance.snapshot) }
-    : run;
+  const cancelReason = run.isCancelled ? shownCancelReason(instance.snapshot, redactor) : undefined;
+  return cancelReason === undefined ? run : { ...run, cancelReason };
 }
 
 /** The steps for which a restart is refused unless the operator allows them to run twice. */

@@ -120,7 +120,7 @@ export interface SagaRun {
   readonly isCancelled: boolean;
   /** The reason given with the cancellation, masked. */
   readonly cancelReason?: string | undefined;
-  /** Whether the saga had completed before its parent undid it. */
+  /** Whether the saga had completed before it was undone. */
   readonly wasCompleted?: boolean;
   readonly isTerminated: boolean;
   readonly startedAt: Date;

@@ -19,6 +19,7 @@ const action = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("send"), event: name, payload: z.unknown().optional() }),
   z.strictObject({ kind: z.literal("resume"), call: name.optional() }),
   z.strictObject({ kind: z.literal("compensate") }),
+  z.strictObject({ kind: z.literal("undo"), force: z.boolean().optional() }),
   z.strictObject({ kind: z.literal("cancel") }),
   z.strictObject({ kind: z.literal("retry") }),
   z.strictObject({
@@ -54,7 +55,7 @@ const startInput = z.object({
 });
 
 /**
- * Bulk actions on instances: send an event, retry, resume, compensate, terminate, restart or migrate. These jobs are read
+ * Bulk actions on instances: send an event, retry, resume, compensate, undo, terminate, restart or migrate. These jobs are read
  * through `replayJobs.get`, `replayJobs.list` and `replayJobs.items`.
  */
 export const instanceJobsRouter = router({

@@ -130,6 +130,13 @@ export const operationsRouter = router({
       }),
     ),
 
+  /** Run the compensations of a completed saga. */
+  undo: protectedProcedure("operate")
+    .input(orderInput.extend({ force: z.boolean().optional() }))
+    .mutation(({ ctx, input: { force, ifRevision, ...order } }) =>
+      runInstanceCommand(ctx, ctx.actor, { ...order, action: { kind: "undo", force, ifRevision } }),
+    ),
+
   /** Terminate the instance in its current state, without compensation. */
   terminate: protectedProcedure("operate")
     .input(orderInput)

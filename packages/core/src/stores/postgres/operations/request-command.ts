@@ -8,6 +8,7 @@ import { suppliedMasks } from "../../../operations/instances/mask-findings.ts";
 import { appendAudit } from "../audit/append-audit.ts";
 import type { SqlPool } from "../sql.ts";
 import { COMMANDS_CHANNEL } from "../workers/channels.ts";
+import { requireNoOlderWorkers } from "../workers/exclude-older-workers.ts";
 import { refuseCopiedMask } from "./find-copied-mask.ts";
 
 /**
@@ -33,6 +34,7 @@ export async function requestCommand(sql: SqlPool, request: CommandRequest): Pro
   const { project, kind, target, parameters, dryRun, force, reason, actor } = checked;
   if ("subject" in target)
     await refuseCopiedMask(sql, { masks: suppliedMasks(parameters), subjects: [target.subject] });
+  if (kind === "undo") await requireNoOlderWorkers(sql, "misread an undo");
   const id = newId();
   await sql.transaction("request command", async (tx) => {
     await tx.query("write command", INSERT_COMMAND, [

@@ -89,7 +89,7 @@ export async function endItems(
 }
 
 /**
- * Of the items whose command has ended, keep those that have an outcome. A resumed, restarted or retried instance stays
+ * Of the items whose command has ended, keep those that have an outcome. A resumed, restarted, retried or undone instance stays
  * in flight until then, like a replayed service call, so the canary, the failure limit and the concurrency limit all wait for it.
  */
 async function withOutcomes(

@@ -20,13 +20,13 @@ const FIND_INSTANCE_JOB = `
 
 /**
  * The instances that failed in job `$1`, except those that have since succeeded in a retry job, including a retry of a
- * retry.
+ * retry. A saga whose undo has begun needs a resume, not another undo.
  */
 const FAILED_INSTANCES = `
   FROM sagascope.replay_job j JOIN sagascope.letter_selection s ON s.no = j.selection_no
   JOIN sagascope.replay_item i ON i.job_no = j.no
   JOIN sagascope.instance n ON n.machine_id = s.machine_id AND n.subject = i.subject
-  WHERE j.id = $1 AND i.state IN ('failed', 'held', 'skipped') AND i.state = 'failed'
+  WHERE j.id = $1 AND i.state IN ('failed', 'held', 'skipped') AND i.state = 'failed' AND i.outcome IS DISTINCT FROM 'compensation_failed'
     AND i.subject NOT IN (
       WITH RECURSIVE retry AS (
         SELECT origin.id, origin.no FROM sagascope.replay_job origin WHERE origin.id = $1

@@ -18,6 +18,7 @@ import { readDisplayRedaction } from "../projects/read-redaction.ts";
 import { listRetryGroups } from "../retries/list-retry-groups.ts";
 import { listFailureGroups } from "../saga-failures/list-failure-groups.ts";
 import type { Sql, SqlPool } from "../sql.ts";
+import { requireNoOlderWorkers } from "../workers/exclude-older-workers.ts";
 import { LONG_STATEMENT } from "./long-statement.ts";
 
 const SAMPLE_MAX = 5;
@@ -64,7 +65,7 @@ const FIND = `
  *
  * @param request.filter - the filter that found the targets, stored for display
  * @throws {OperationRefusedError} if the action is malformed or holds a mask, the machine is unknown, the action or the filter names an
- *   unknown `version`, or there are too many targets
+ *   unknown `version`, there are too many targets, or older workers would misread the job
  */
 export async function freezeInstances(
   sql: SqlPool,
@@ -78,6 +79,7 @@ export async function freezeInstances(
 ): Promise<InstanceSelection> {
   const { machineId, targets, actor } = request;
   const { kind, ...parameters } = parseBulkAction(request.action);
+  if (kind === "undo") await requireNoOlderWorkers(sql, "misread an undo");
   for (const named of [parameters, request.filter]) {
     if ("version" in named && typeof named.version === "string") {
       await requireVersion(sql, machineId, named.version);

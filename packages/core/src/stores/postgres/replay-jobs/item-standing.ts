@@ -40,7 +40,8 @@ const movedBy = (condition: string): string => `EXISTS (
     AND h.cause_id IS DISTINCT FROM i.command_id AND ${escapedJson("o.parameters")} ->> 'afterChild' IS NULL AND ${condition})`;
 
 /** The outcomes of a call after which its instance has moved on, for example to compensate. */
-const HAS_MOVED_ON = "i.outcome IN ('failed', 'cancelled', 'became_unknown')";
+const HAS_MOVED_ON =
+  "i.outcome IN ('failed', 'cancelled', 'became_unknown', 'compensation_failed')";
 const SINCE =
   "CASE WHEN i.state = 'failed' AND c.status = 'done' THEN c.finished_at ELSE s.created_at END";
 

@@ -38,7 +38,8 @@ const LIST_TARGETS = `
   SELECT i.subject, i.revision FROM sagascope.instance i
   WHERE i.chart_id = ANY (ARRAY(
       SELECT id FROM sagascope.machine_version WHERE machine_id = $1 AND ($2::text IS NULL OR version = $2)))
-    AND ($10 OR i.status = 'active' OR ($3 AND i.status = 'done' AND i.phase = 'failed')
+    AND (NOT $17 OR (i.status = 'done' AND i.phase = 'completed'))
+    AND ($10 OR $17 OR i.status = 'active' OR ($3 AND i.status = 'done' AND i.phase = 'failed')
          OR ($3 AND i.subject IN (SELECT subject FROM (${ABOVE_FAILED_CHILDREN}) k WHERE k.machine_id = $1)))
     AND ((NOT $10 AND $11::text IS NULL) OR i.subject IN (
       SELECT f.subject FROM sagascope.saga_failure f
@@ -87,6 +88,7 @@ export async function listInstanceTargets(
       : ((await findRetryGroup(sql, retrying, machine))?.subjects ?? []),
     addressOf(value ?? ""),
     equalValuePattern(value ?? "", field),
+    action.kind === "undo",
   ];
   return sql.query<InstanceTarget>(
     "list instances to select",

@@ -43,7 +43,7 @@ const WHY_OF_INSTANCE = `
        WHEN i.outcome IN ('failed_again', 'became_unknown') THEN (
          SELECT 'latest failure, at ' || f.step || ': ' || f.error FROM sagascope.saga_failure f
          WHERE f.subject = i.subject AND f.machine_id = c.target ->> 'machineId')
-       WHEN i.outcome = 'dead_lettered' THEN (
+       WHEN i.outcome IN ('dead_lettered', 'compensation_failed') THEN (
          SELECT d.errors -> -1 ->> 'message' FROM sagascope.dead_letter d
          WHERE d.subject = i.subject AND d.machine_id = c.target ->> 'machineId' AND d.last_seen_at >= c.requested_at
          ORDER BY d.last_seen_at LIMIT 1) END`;

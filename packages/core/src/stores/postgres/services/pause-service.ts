@@ -1,4 +1,3 @@
-import { FORMAT_RELEASE, isReleaseBefore } from "../../../kernel/release.ts";
 import { OperationRefusedError } from "../../../operations/errors.ts";
 import { checkedReason } from "../../../operations/jobs/job-request.ts";
 import { findNamedService } from "../../../operations/services/find-named-service.ts";
@@ -6,9 +5,10 @@ import type { ServiceName, ServiceView } from "../../../operations/services/serv
 import { appendAudit } from "../audit/append-audit.ts";
 import { postgresGateStore } from "../gates/postgres-gate-store.ts";
 import type { Sql, SqlPool } from "../sql.ts";
+import { requireNoOlderWorkers } from "../workers/exclude-older-workers.ts";
 import { listServices, PAUSE_IS_ACTIVE } from "./list-services.ts";
 
-const READ_CONDITIONS = "SELECT release, clock_timestamp() AS now FROM sagascope.oldest_release";
+const READ_CLOCK = "SELECT clock_timestamp() AS now";
 
 const LOCK_PAUSE = `
   SELECT FROM sagascope.service_pause p WHERE project = $1 AND target = $2 AND ${PAUSE_IS_ACTIVE} FOR UPDATE`;
@@ -70,12 +70,9 @@ export async function resumeService(pool: SqlPool, action: ServiceAction): Promi
 }
 
 async function requirePausable(sql: Sql, endsAt: Date | undefined): Promise<void> {
-  const [row] = await sql.query<{ release: string; now: Date }>("check pause", READ_CONDITIONS);
-  if (row === undefined || isReleaseBefore(row.release, FORMAT_RELEASE))
-    throw new OperationRefusedError(
-      `this database still allows workers that would ignore a pause; once all are upgraded, run 'sagascope migrate --require ${FORMAT_RELEASE}'`,
-    );
-  if (endsAt !== undefined && endsAt <= row.now)
+  await requireNoOlderWorkers(sql, "ignore a pause");
+  const [row] = await sql.query<{ now: Date }>("check pause", READ_CLOCK);
+  if (row !== undefined && endsAt !== undefined && endsAt <= row.now)
     throw new OperationRefusedError(
       `the pause must end in the future, but ${endsAt.toISOString()} has passed`,
     );

@@ -2,6 +2,7 @@ import { isLookupOutcome } from "../../../dead-letters/lookups.ts";
 import { shownCausesOf } from "../../../operations/diagnosis/late-events.ts";
 import type { Position } from "../../../operations/diagnosis/place.ts";
 import {
+  isCancellation,
   judgeReply,
   type RepairResult,
   type RequestedLetter,
@@ -85,7 +86,7 @@ export async function readRepairResult(
     const { detail, isDeferred } = judged;
     return { status: judged.status, detail, ...(isDeferred && { isDeferred }) };
   }
-  const found = await explain(sql, judged.root, kind === "compensate");
+  const found = await explain(sql, judged.root, isCancellation(kind));
   return judged.status === "failed"
     ? { status: "failed", ...found }
     : { status: "running", detail: found.detail };
@@ -133,7 +134,7 @@ async function readLetter(
 async function explain(
   sql: Sql,
   at: Position | undefined,
-  isCancellation = false,
+  isCancelled = false,
 ): Promise<Omit<RepairResult, "status">> {
   if (at === undefined) return {};
   const { instances } = await diagnoseSubject(sql, at.subject, {
@@ -144,7 +145,7 @@ async function explain(
   const problem = shownCausesOf(diagnosis)[0]?.problem;
   const ofReplay = problem?.kind === "unknown-outcome" ? problem.replayError : undefined;
   const paths = diagnosis && shownCausesOf(diagnosis).map(({ path }) => path);
-  const isEarlier = isCancellation && problem?.kind === "unknown-outcome";
+  const isEarlier = isCancelled && problem?.kind === "unknown-outcome";
   const isCancelledInDoubt =
     isEarlier &&
     shownCausesOf(diagnosis).every(

@@ -41,7 +41,11 @@ import type { PastCall } from "../../../ports/records.ts";
 import type { EffectCall } from "../../../ports/step-commit.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { hasCompensatedWait, sagaModelOf } from "../../../sagas/saga-model.ts";
-import { hasAcceptedCancellation, overdueReasonOf } from "../../../sagas/saga-state.ts";
+import {
+  hasAcceptedCancellation,
+  isUndoneAfterCompletion,
+  overdueReasonOf,
+} from "../../../sagas/saga-state.ts";
 import { readStandings } from "../dead-letters/read-standings.ts";
 import { listImportedServices } from "../documents/list-services.ts";
 import { type ChartVersion, readCharts } from "../instances/read-charts.ts";
@@ -208,7 +212,9 @@ export async function readSubjectFacts(
     if (version === undefined) return [];
     const instance = toInstanceFacts(stored, version, redaction.of(stored.machineId));
     const endReason = sagaModelOf(version.chart) && overdueReasonOf(failed?.snapshot);
-    return { failed, instance: { ...instance, endReason } };
+    const isUndone =
+      sagaModelOf(version.chart) && isUndoneAfterCompletion(failed?.snapshot ?? stored.snapshot);
+    return { failed, instance: { ...instance, endReason, ...(isUndone && { isUndone }) } };
   });
   const facts = {
     subject,
