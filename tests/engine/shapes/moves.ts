@@ -139,6 +139,9 @@ export const ACTIONS = {
   "skip refund as kept": skipRefund("kept"),
   "skip refund as undone": skipRefund("undone"),
   "skip refund as no-effect": skipRefund("no-effect"),
+  /** Refund the charge by hand, and record that. */
+  record: (shop) => on(shop.owner(), { kind: "record", entry: "charge", answer: "undone" }),
+  "record at the top": () => on(ORDER, { kind: "record", entry: "charge", answer: "undone" }),
   resume: () => on(ORDER, { kind: "resume" }),
   retry: (shop) => on(shop.owner(), { kind: "retry" }),
   cancel: () => on(ORDER, { kind: "compensate" }),

@@ -115,6 +115,7 @@ async function usefulMovesOf(shop: Shop): Promise<readonly Move[]> {
     [asked.length > 0 && !isPaid && !wasRefunded, "answer no-effect"],
     [!isPaid && wasRefunded, "answer undone"],
     [order?.phase === "failed" && isStanding, "skip refund as kept", "skip refund as undone"],
+    [isStanding && shop.bank.payments.size === 1 && shop.world.shipments.size === 0, "record"],
   ];
   return moves.flatMap(([isUseful, ...own]) => (isUseful ? own : []));
 }

@@ -13,6 +13,7 @@ const CHECK_CODES = {
   "Earlier send": "earlier_send",
   Duplicate: "duplicate",
   Edit: "edit",
+  Entry: "entry",
   Event: "event",
   Evidence: "evidence",
   Failure: "failure",

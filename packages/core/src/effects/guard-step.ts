@@ -5,6 +5,7 @@ import { refusalOf } from "../ledger/entries/stored-refusal.ts";
 import { keyHistoryOf } from "../ledger/key-history.ts";
 import { decideStep } from "../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../ledger/step-history/step-history.ts";
+import { versionOf } from "../planner/machines/machine-runtime.ts";
 import { contradictionOf } from "../planner/saga/contradicted-step.ts";
 import type { EffectOutcome } from "../planner/work/work.ts";
 import { awaitedChildOf } from "../ports/child-calls.ts";
@@ -30,8 +31,13 @@ export async function guardStep(
 ): Promise<EffectOutcome | undefined> {
   if (effect.call.repeatsRefusal)
     return { kind: "failed", error: await earlierRefusal(deps, effect) };
-  if (effect.call.stepIdempotencyKey !== undefined)
-    return (await isUnneeded(deps, effect)) ? { kind: "answered", output: null } : undefined;
+  const lookup = versionOf(deps.env.machines, effect);
+  const saga = lookup.kind === "found" ? lookup.runtime.saga : undefined;
+  const undone = saga?.compensations.find(({ ref }) => ref === effect.ref)?.step;
+  if ((effect.call.stepIdempotencyKey ?? undone) !== undefined)
+    return (await isUnneeded(deps, effect, undone))
+      ? { kind: "answered", output: null }
+      : undefined;
   const error = contradictionOf(await deps.lanes.findLedger(effect));
   return error && !(await hasBegun(deps, effect)) ? { kind: "failed", error } : undefined;
 }
@@ -60,13 +66,22 @@ async function hasBegun(
   return keyHistoryOf(calls)?.isAccepted === true;
 }
 
-/** Whether a compensation has succeeded already, or has nothing left to undo. */
-async function isUnneeded({ lanes }: CallRunDependencies, effect: EffectRecord): Promise<boolean> {
+/**
+ * Whether a compensation has succeeded already, or has nothing left to undo.
+ *
+ * @param undone - the step whose compensation it is, which identifies an entry without a key, such as that of a wait
+ */
+async function isUnneeded(
+  { lanes }: CallRunDependencies,
+  effect: EffectRecord,
+  undone: string | undefined,
+): Promise<boolean> {
   const { idempotencyKey, call } = effect;
-  const entry = (await lanes.findLedger(effect))?.find(
-    ({ key }) => key === call.stepIdempotencyKey,
+  const entry = (await lanes.findLedger(effect))?.find(({ key, step }) =>
+    key === undefined ? step === undone : key === call.stepIdempotencyKey,
   );
-  const instance = entry && (await lanes.load([effect], [])).instance(effect);
+  if (entry?.recorded || entry?.key === undefined) return entry?.recorded !== undefined;
+  const instance = (await lanes.load([effect], [])).instance(effect);
   if (!instance || entry.child) return false;
   const history = stepHistoryOf({ instance, records: await readStepRecords(lanes, effect) }, entry);
   const own = history.undos.find(({ key }) => key === idempotencyKey);

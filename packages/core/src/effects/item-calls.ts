@@ -26,6 +26,7 @@ import {
   itemsToUndo,
   outcomeOfGroup,
   outputOfUndo,
+  type PlannedItem,
   planGroupStart,
 } from "./plan-group.ts";
 import { withReusedKeys } from "./reuse-item-keys.ts";
@@ -118,7 +119,7 @@ export function createItemCalls(deps: ItemCallDependencies): ItemCalls {
     // A resumed group has no `reusedItemKeys`, and repeats the keys that its predecessor reused.
     const reused = group.call.reusedItemKeys ?? repeatedItemKeys;
     const all = undoes
-      ? itemsToUndo(group, undoes, ofStep)
+      ? await withoutRecorded(deps, group, itemsToUndo(group, undoes, ofStep))
       : await withReusedKeys(store, await selectItems(deps.env, group), records, reused);
     const open = all
       .filter(({ index }) => made.get(index)?.status !== "done")
@@ -170,6 +171,17 @@ export function argumentsOf(call: EffectCall) {
   };
   if (forEach === undefined) return copies;
   return { ...copies, item: input, index: forEach.index, result: ownCopy(forEach.result) };
+}
+
+/** The items to compensate, without those that an operator has recorded as undone by hand. */
+async function withoutRecorded(
+  { lanes }: ItemCallDependencies,
+  group: EffectRecord,
+  items: readonly PlannedItem[],
+): Promise<readonly PlannedItem[]> {
+  const ledger = group.call.reliesOnOperator ? await lanes.findLedger(group) : undefined;
+  const recorded = new Set(ledger?.filter((entry) => entry.recorded).map(({ key }) => key));
+  return items.filter(({ stepIdempotencyKey }) => !recorded.has(stepIdempotencyKey));
 }
 
 async function selectItems(

@@ -140,6 +140,11 @@ export function mayStillChange(entry: LedgerEntry): boolean {
   return entry.followed === "compensation" || (entry.followed === "step" && !isReused);
 }
 
+/** An entry's step, with the index of its item: `charge` or `pay[2]`. */
+export function entryLabel({ step, item }: Pick<LedgerEntry, "step" | "item">): string {
+  return item === undefined ? step : `${step}[${item}]`;
+}
+
 /** An entry of a saga or of one of its descendants. */
 export interface Leaf {
   readonly entry: LedgerEntry;

@@ -164,18 +164,22 @@ export class LookupRefusedError extends SagascopeError {
   }
 }
 
-/** A step was not started, because a provider has contradicted an earlier one. This pauses the saga. */
+/** A step was not started, because a provider or an operator has contradicted an earlier one. This pauses the saga. */
 export class StepContradictedError extends SagascopeError {
   readonly code = "STEP_CONTRADICTED";
   readonly fault = "message";
   readonly nonRetryable = true;
   readonly outcomeUnknown = false;
 
-  /** @param step - the contradicted one */
-  constructor(step: string) {
-    super(
-      `the saga starts no further step, because it relies on step '${step}', which its provider has since refused or compensated: cancel the saga, or repeat that step by hand and answer 'kept' on its dead letter`,
-    );
+  /**
+   * @param step - the contradicted one
+   * @param isRecorded - whether an operator has recorded it as undone by hand
+   */
+  constructor(step: string, isRecorded = false) {
+    const cause = isRecorded
+      ? "an operator has recorded as undone by hand: cancel the saga, or terminate it if it has passed its pivot"
+      : "its provider has since refused or compensated: cancel the saga, or repeat that step by hand and answer 'kept' on its dead letter";
+    super(`the saga starts no further step, because it relies on step '${step}', which ${cause}`);
   }
 }
 

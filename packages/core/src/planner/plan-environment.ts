@@ -33,6 +33,8 @@ export interface PlanEnvironment {
   readonly ignoresEarly?: RouteTest;
   /** If absent, no route sets a priority. */
   readonly routePriority?: RoutePriority;
+  /** Set for an operator's command if an entry of its family was recorded as undone by hand. */
+  readonly hasRecords?: boolean;
   /** See `EngineStores.excludesOlderWorkers`. If absent, an early event becomes a dead letter at once. */
   readonly canKeepEvents?: () => boolean;
   /**

@@ -33,6 +33,21 @@ export function answerOfResolution(resolution: string | null | undefined): Answe
   return ANSWERS.find((answer) => ANSWER_RESOLUTIONS[answer] === resolution);
 }
 
+/** An operator's statement that a ledger entry was undone by hand. */
+export type HandRecord = {
+  readonly step: string;
+  readonly by: string;
+  readonly at: string;
+  readonly reason: string;
+  /** Set if a compensation had been requested before the record. */
+  readonly followsCompensation?: true;
+  /** Set if the service had reported the step's success. After a restart, nothing else shows that for a request. */
+  readonly hasSucceeded?: true;
+};
+
+/** The {@link HandRecord}s of a saga, by `recordNameOf` their entries. */
+export type HandRecords = Readonly<Record<string, HandRecord>>;
+
 /** A child saga, with its current ledger. */
 export interface ChildLedger {
   readonly machineId: string;
@@ -61,6 +76,8 @@ export interface LedgerEntry {
   readonly declared?: "applied" | "undone" | "resolved";
   /** What the operator found, if they said so when they resolved the dead letter or skipped the compensation. */
   readonly answer?: Answer;
+  /** Set if an operator has recorded the entry as undone by hand. It stays set if a later report of its service overrides that. */
+  readonly recorded?: { readonly by: string; readonly at: string; readonly reason: string };
   /** Set on an `unknown` or `declared` entry if the service has reported that the step took effect. */
   readonly hasSucceeded?: true;
   /** Set if a lookup, and not a response, showed that the step took effect or was refused. */
@@ -84,7 +101,7 @@ export interface LedgerEntry {
   readonly pending?: PendingTimes;
   /** With `pending`: which of the two the saga no longer waits for. It is followed without a deadline, and `until` has passed. */
   readonly followed?: "step" | "compensation";
-  /** Set if the saga counts on the step, although its provider has refused it, or has confirmed a compensation. */
+  /** Set if the saga counts on the step, although its provider has refused it or confirmed a compensation, or it is `recorded`. */
   readonly isContradicted?: true;
   /** Set if the saga does not use this key, because of a restart, a rewind, an attempt with another key or a missed event. */
   readonly isSuperseded?: true;

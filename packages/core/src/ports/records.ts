@@ -5,7 +5,7 @@ import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Priority } from "../kernel/priority.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
-import type { Answer, ChildLedger } from "./ledger-entry.ts";
+import type { Answer, ChildLedger, HandRecords } from "./ledger-entry.ts";
 import type { PendingState } from "./pending-calls.ts";
 import type {
   EffectCall,
@@ -382,6 +382,7 @@ export interface SagaRecords {
   readonly letters: readonly PastLetter[];
   /** The accepted keys that no call waits for any more, and that their providers have yet to decide. */
   readonly followUps?: readonly FollowUp[] | undefined;
+  readonly undoneByHand?: HandRecords | undefined;
   /** The existing children of the calls, by subject. */
   readonly children?: ReadonlyMap<string, ChildLedger>;
 }
@@ -403,7 +404,7 @@ export interface FamilyMember extends MemberKey {
   /** The side effects, which `past` leaves out. */
   readonly actions: readonly PastCall[];
   /**
-   * Changes with each dead letter of a call or state, and with each late result, finding, answer and replay. Empty if the
+   * Changes with each dead letter of a call or state, and with each late result, finding, answer, record and replay. Empty if the
    * instance has none of these. A call's ordinary progress does not change it.
    */
   readonly version: string;

@@ -185,6 +185,14 @@ export function skipAnswersOf(snapshot: unknown): SkipAnswers | undefined {
   return (snapshot as { readonly answers?: SkipAnswers } | null | undefined)?.answers;
 }
 
+/** By the name of a wait with a compensation: the revision at which it took its event, unless that was in the saga's first run. */
+export function waitRevisionsOf(
+  snapshot: JsonValue | undefined,
+): Readonly<Record<string, number>> | undefined {
+  return (snapshot as { readonly waitRevisions?: Record<string, number> } | undefined)
+    ?.waitRevisions;
+}
+
 /** Whether the saga's current run has a result for the step. */
 export function hasResult(snapshot: JsonValue, step: string): boolean {
   const { context } = snapshot as { readonly context?: { readonly results?: JsonObject } };

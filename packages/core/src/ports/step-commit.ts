@@ -12,6 +12,7 @@ import type { ChildSettlement } from "./child-calls.ts";
 import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
 import type { PreStartEvent } from "./kept-events.ts";
 import type { KeyNote } from "./key-notes.ts";
+import type { HandRecords } from "./ledger-entry.ts";
 import type { PendingSettlement } from "./pending-calls.ts";
 import type { AnswerWrite } from "./stored-answer.ts";
 
@@ -123,6 +124,13 @@ export type Settlement =
       readonly machineId: string;
       readonly subject: string;
       readonly revision: number;
+    }
+  | {
+      /** Replaces an instance's records of what was undone by hand, without a new revision. */
+      readonly kind: "entries-recorded";
+      readonly machineId: string;
+      readonly subject: string;
+      readonly undoneByHand: HandRecords;
     }
   | { readonly kind: "timer-fired"; readonly ref: string; readonly revision: number }
   | {

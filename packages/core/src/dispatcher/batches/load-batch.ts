@@ -14,7 +14,7 @@ import type { InstanceKey, LaneStore, ReceiptKey } from "../../ports/engine-stor
 import type { FirstStart } from "../../ports/first-start.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter, ReadMember } from "../../ports/records.ts";
-import { runOf } from "../../ports/saga-snapshot.ts";
+import { runOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
 import type { RedeliveryWatch } from "../lanes/redelivery-watch.ts";
 import type { InstanceCache, KnownInstance } from "./instance-cache.ts";
 import { readFirstStart } from "./read-first-start.ts";
@@ -208,7 +208,11 @@ function needsInstance(work: PreparedWork["work"]): boolean {
 
 /** Only the run of a saga with a request step has an origin. */
 function hasRequests({ snapshot }: InstanceRecord): boolean {
-  return runOf(snapshot)?.origin !== undefined;
+  // A run has no origin if it began on a chart without requests, or in a release before 0.4.
+  return (
+    runOf(snapshot)?.origin !== undefined ||
+    Object.values(stepCallsOf(snapshot) ?? {}).some(({ requestId }) => requestId !== undefined)
+  );
 }
 
 function uniqueKeys(lanes: readonly InstanceKey[]): readonly InstanceKey[] {

@@ -23,5 +23,5 @@ export async function isUndoneAbove(
   const letter = entry?.deadLetterId && (await store.findLetter(entry.deadLetterId));
   const ofLetter = letter ? answerOfResolution(letter.resolution) : undefined;
   const answer = ofLetter ?? skipAnswersOf(parent.snapshot)?.[ownKey]?.answer;
-  return answer === "undone" || isUndoneAbove(store, parent);
+  return answer === "undone" || entry?.recorded !== undefined || isUndoneAbove(store, parent);
 }

@@ -29,6 +29,8 @@ export interface StepRecords {
   readonly letters: readonly PastLetter[];
   /** The answers of the whole instance's skipped compensations. */
   readonly answers: ReadonlyMap<string, RecordedAnswer>;
+  /** The keys of the whole instance that were recorded as undone by hand. */
+  readonly recordedKeys: readonly string[];
 }
 
 /** The evidence for each idempotency key of a step or its items, in the order of their last use. */

@@ -3,7 +3,7 @@ import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { keyOfChild } from "../../kernel/share.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
-import type { LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { HandRecord, LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall, SagaRecords } from "../../ports/records.ts";
 import { skipAnswersOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
 import { missedEventOf, requestOfLetter } from "../../ports/saga-work-keys.ts";
@@ -14,6 +14,7 @@ import { withInferredOutcomes } from "./call-attempts.ts";
 import { callEvidence, type StepRecords } from "./call-evidence.ts";
 import { withChild, withoutChild } from "./child-entry.ts";
 import { type Attempts, type Evidence, verdictOf } from "./evidence.ts";
+import { recordNameOf, withRecord } from "./hand-records.ts";
 import { missedEvidence, undoesMissedEvent } from "./missed-evidence.ts";
 import { markContradiction, markFollowUps } from "./open-statements.ts";
 import { requestEvidence } from "./request-evidence.ts";
@@ -41,7 +42,8 @@ export function ledgerOf(
   instance: SagaPosition,
   all: SagaRecords,
 ): readonly LedgerEntry[] {
-  const { calls: stored, letters, children } = all;
+  const { calls: stored, letters, children, undoneByHand } = all;
+  const handRecords = new Map(Object.entries(undoneByHand ?? {}));
   const withFollowUp = markFollowUps(all);
   const isLegacy = stepCallsOf(instance.snapshot as JsonValue) === undefined;
   const calls = (isLegacy ? stored.map(withInferredOutcomes) : stored).map((call) => ({
@@ -78,14 +80,19 @@ export function ledgerOf(
       compensations: own.filter(({ isCompensation }) => isCompensation),
       letters,
       answers,
+      recordedKeys: [...handRecords.keys()],
     };
     const ofCalls = step?.kind === "request" && own.length === 0 ? [] : callEvidence(records);
     const missed = missedEvidence(name, records, calls);
-    return [...missed, ...ofCalls, ...requestEvidence(name, records)].map((evidence) => {
+    return [...missed, ...ofCalls, ...requestEvidence(name, records)].map((found) => {
+      const record = handRecords.get(
+        recordNameOf(instance.snapshot, { step: name, key: found.key }),
+      );
+      const evidence = record ? withRecord(found, record, calls) : found;
       const entry = markContradiction(
         instance,
         all,
-        withFollowUp(entryOf(name, records, evidence)),
+        withFollowUp(entryOf(name, records, evidence, record)),
       );
       const childSubject = childSubjects.get(evidence.key ?? "");
       const child = children?.get(childSubject ?? evidence.key ?? "");
@@ -96,7 +103,7 @@ export function ledgerOf(
 }
 
 /**
- * A copy of a ledger whose errors are masked for display.
+ * A copy of a ledger whose errors and reasons are masked for display.
  *
  * @param context - values under its secret keys are masked in the errors too
  */
@@ -116,6 +123,7 @@ export function maskLedger(
     ...entry,
     ...shownAttempts(entry, mask),
     ...(entry.compensation && { compensation: shownAttempts(entry.compensation, mask) }),
+    ...(entry.recorded && { recorded: { ...entry.recorded, reason: mask(entry.recorded.reason) } }),
     ...(entry.child && { child: { ...entry.child, ledger: entry.child.ledger.map(shown) } }),
   });
   return ledger.map(shown);
@@ -131,7 +139,12 @@ export function ownerOfCall(
   return { step: undone ?? name, isCompensation: undone !== undefined };
 }
 
-function entryOf(name: string, records: StepRecords, evidence: Evidence): LedgerEntry {
+function entryOf(
+  name: string,
+  records: StepRecords,
+  evidence: Evidence,
+  record: HandRecord | undefined,
+): LedgerEntry {
   const { item, key, step, compensation, letter, blocker, isCurrent } = evidence;
   const ofSaga =
     isCurrent && records.progress.compensationFailure && compensation?.error
@@ -158,6 +171,7 @@ function entryOf(name: string, records: StepRecords, evidence: Evidence): Ledger
     ...(item !== undefined && { item }),
     ...(key !== undefined && { key }),
     ...(isHarmless ? { state: "assumed" } : verdict),
+    ...(record && { recorded: { by: record.by, at: record.at, reason: record.reason } }),
     ...(isOpen && evidence.isConfirmed && !wasCompensated && { hasSucceeded: true }),
     ...shownAttempts({ ...step, error }),
     ...(compensation && { compensation: shownAttempts(compensation) }),

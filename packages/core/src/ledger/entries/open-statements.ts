@@ -1,6 +1,7 @@
 // What a provider may still say, or has since said, about a step that its saga has left.
 
 import type { JsonValue } from "../../kernel/json.ts";
+import { parentOf } from "../../ports/child-calls.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { pendingTimesOf } from "../../ports/pending-calls.ts";
 import type { SagaRecords } from "../../ports/records.ts";
@@ -33,14 +34,17 @@ export function markFollowUps({
   };
 }
 
-/** Mark an entry that a running or completed saga counts on, although its provider says otherwise. Each has a dead letter. */
+/** Mark an entry that a running or completed saga counts on, although its provider says otherwise, or an operator has undone it by hand. */
 export function markContradiction(
   { status, states, snapshot: stored }: SagaPosition,
   records: SagaRecords,
   entry: LedgerEntry,
 ): LedgerEntry {
   const snapshot = stored as JsonValue;
-  if (entry.deadLetterId === undefined || !reliesOnOperator(runOf(snapshot))) return entry;
+  // A record stops nothing in a completed saga that has no parent.
+  const isRecorded = entry.recorded && (status === "active" || parentOf(snapshot) !== undefined);
+  const isReported = !entry.recorded && entry.deadLetterId && reliesOnOperator(runOf(snapshot));
+  if (!isRecorded && !isReported) return entry;
   if (status !== "active" && !states.includes(SAGA_STATES.completed)) return entry;
   const history = stepHistoryOf({ instance: { status, snapshot }, records }, entry);
   return decideStep(history).isContradicted ? { ...entry, isContradicted: true } : entry;

@@ -18,7 +18,9 @@ export function requestEvidence(name: string, records: StepRecords): readonly Ev
   const isRequest = records.step?.kind === "request";
   const ids = [
     ...letters.map(({ ofStep }) => ofStep),
-    ...[...records.answers.keys()].filter((id) => isRequest && parseRequestId(id)?.step === name),
+    ...[...records.answers.keys(), ...records.recordedKeys].filter(
+      (id) => isRequest && parseRequestId(id)?.step === name,
+    ),
     ...(isRequest ? records.progress.reusedKeys : []),
   ];
   const earlier = new Set(ids.filter((id) => id !== currentId));

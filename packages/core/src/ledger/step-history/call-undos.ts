@@ -10,9 +10,11 @@ import type { StoredStep, StoredUndos } from "./stored-step.ts";
 export function callUndosOf(stored: StoredStep): StoredUndos {
   const { records, instance, entry, key, kept } = stored;
   const calls = records.calls.filter(({ idempotencyKey }) => idempotencyKey === key);
+  // The saga's compensation of a recorded entry ends without a request.
+  const isUnsent = entry.recorded !== undefined && entry.compensation === undefined;
   const undoings = records.calls.filter(
     ({ stepIdempotencyKey, startedAtMs }) =>
-      stepIdempotencyKey === key && startedAtMs !== undefined,
+      stepIdempotencyKey === key && startedAtMs !== undefined && !isUnsent,
   );
   const undos = [...groupBy(undoings, (call) => call.idempotencyKey)].map(([undoKey, own]) =>
     undoOf(stored, calls, undoKey, own),

@@ -32,7 +32,7 @@ export interface StepHistory {
   readonly isUndoneByHand: boolean;
   /** Whether its provider has refused the step, and no operator has since answered that it was done in another way. */
   readonly isRefused: boolean;
-  /** Whether the saga's current run counts on the step, although an earlier run or an operator got its result. */
+  /** Whether the saga's current run counts on the step, although an earlier run or an operator got its result, or an operator has recorded it as undone. */
   readonly isReliedOn: boolean;
 }
 

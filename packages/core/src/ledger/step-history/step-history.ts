@@ -35,7 +35,9 @@ export function stepHistoryOf(
       wasUndoneByHand(entry) ||
       (skip?.answer === "undone" && !skip.isCompensated) ||
       (confirms !== undefined && !isConfirmed && isUnexplained(letter, stored)),
-    isReliedOn: isStillToRun ? status === "active" : isReliedOn && !isSuperseded,
+    isReliedOn: isStillToRun
+      ? status === "active"
+      : (isReliedOn || entry.recorded !== undefined) && !isSuperseded,
   };
 }
 

@@ -4,7 +4,11 @@ import type { PastLetter } from "../../ports/records.ts";
 
 /** Whether an operator has answered `undone`, even if a late success has since reopened the dead letter. */
 export function wasUndoneByHand(entry: LedgerEntry | undefined): boolean {
-  return entry?.answer === "undone" || entry?.error?.name === LATE_SUCCESS_AFTER_UNDO;
+  return (
+    entry?.recorded !== undefined ||
+    entry?.answer === "undone" ||
+    entry?.error?.name === LATE_SUCCESS_AFTER_UNDO
+  );
 }
 
 /**

@@ -12,6 +12,7 @@ import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
 import { failureIn } from "../failures/step-failure.ts";
 import { hasStopped, stoppedIn } from "../instances/deepest-cause.ts";
 import type { InstanceAction } from "../instances/instance-action.ts";
+import { entriesNamed } from "../ledger/record-findings.ts";
 import { letterEntryOf } from "../letters/letter-entry.ts";
 
 /** An action on a saga, or the id of the dead letter that a command is for. */
@@ -25,6 +26,7 @@ export function targetsOf(read: SagaLedger, repair: Repairing): readonly LedgerE
     return entry ? [entry] : ledger.filter(({ deadLetterId }) => deadLetterId === repair);
   }
   if (repair.kind === "restart") return ledger;
+  if (repair.kind === "record") return entriesNamed(ledger, repair.entry);
   const current = ledger.filter(({ isSuperseded }) => !isSuperseded);
   if (hasFailedToCompensate(instance))
     return current.filter(({ step }) => step === failureIn(instance.snapshot)?.step);

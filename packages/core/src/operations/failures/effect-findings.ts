@@ -127,6 +127,9 @@ function ownFindings(
     return mayRepeat
       ? [finding(name, "warning", `${fact}, and runs again`)]
       : [finding(name, "refusal", `${fact}: if it is safe to run twice, allow it to repeat`)];
+  // The new run would repeat the key, whose compensation never runs.
+  if (entry.recorded && !entry.isMissed && entry.answer === "kept")
+    return [finding(name, "refusal", `${fact} after it was undone by hand: ${START_ANOTHER}`)];
   if (entry.answer === "kept" && entry.isMissed)
     return [finding(name, "warning", `${label} missed an event, whose effect an operator kept`)];
   if (entry.answer === "kept" && entry.key !== undefined)

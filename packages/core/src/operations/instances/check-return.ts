@@ -37,7 +37,7 @@ export function checkReturn({ read }: ActionContext, record: RevisionRecord): Ch
   const why = `since revision ${record.revision}, the saga has run or compensated '${steps.join("', '")}', which a resume from there could repeat or overlook: resume without a revision, restart it, or rewind it if you accept that`;
   const refusals = steps.length === 0 ? [] : [finding("Revision", "refusal", why)];
   const ahead = warningsOf(risks.filter(({ risk }) => risk === "ahead"));
-  return { findings: [...refusals, ...ahead], renewed };
+  return { findings: [...refusals, ...resentUndoFindings(saga, risks), ...ahead], renewed };
 }
 
 /** A warning for each effect that a rewind could repeat or lose. It gives every call a new key, and undoes nothing. */
@@ -53,7 +53,10 @@ export function rewindFindings(
     child !== undefined || findStep(saga, step)?.kind === "request";
   const missed = read.ledger.flatMap(({ step, isMissed }) => (isMissed ? step : []));
   return [
-    ...warningsOf(risks.filter(({ entry, risk }) => risk !== "undoing" || !keepsKey(entry))),
+    ...resentUndoFindings(saga, risks),
+    ...warningsOf(
+      risks.filter(({ entry, risk }) => risk !== "undoing" || !(keepsKey(entry) || entry.recorded)),
+    ),
     ...[...new Set(missed)].map((step) =>
       finding(
         "Wait",
@@ -64,12 +67,31 @@ export function rewindFindings(
   ];
 }
 
+/** A return to a request's compensation sends its command again, which no worker can then withhold. */
+function resentUndoFindings(
+  saga: SagaModel,
+  risks: ReturnType<typeof returnRisksOf>,
+): readonly Finding[] {
+  return risks
+    .filter(({ entry, risk }) => risk === "undoing" && entry.recorded)
+    .filter(({ entry }) => findStep(saga, entry.step)?.kind === "request")
+    .map(({ entry }) =>
+      finding(
+        "Revision",
+        "refusal",
+        `step '${entry.step}' was recorded as undone by hand, and that revision would send its compensating command again: choose another one`,
+      ),
+    );
+}
+
 function warningsOf(risks: ReturnType<typeof returnRisksOf>): readonly Finding[] {
   const details = risks.map(({ entry, risk }) => `step '${entry.step}' ${riskText(entry, risk)}`);
   return [...new Set(details)].map((detail) => finding("Revision", "warning", detail));
 }
 
 function riskText(entry: LedgerEntry, risk: ReturnRisk): string {
+  if (risk === "undone" && entry.recorded)
+    return "was recorded as undone by hand, so the saga would start no further step";
   if (risk === "undone" || risk === "undoing") {
     const undone = `${standingOf(entry) === "cleared" ? "has" : "may have"} been undone`;
     return risk === "undone"

@@ -77,7 +77,7 @@ async function planKindOfAction(
       return now(() => planSkip({ ...situation, action }, step));
     }
     case "record":
-      return now(() => planRecord({ ...situation, action }));
+      return now(() => planRecord({ ...situation, action }, facts));
     case "retry": {
       const keys = keysOfRetry({ ...situation, action });
       const ofKeys = checkKeys(facts, [{ ...instance, keys }], { by: "retry" });

@@ -100,8 +100,9 @@ function situationOf(
   const member = facts.member(key);
   if (member?.instance === undefined) return undefined;
   const { instance, lookup, work, past, read } = member;
+  const hasRecords = facts.members.some((one) => one.past?.undoneByHand !== undefined);
   return {
-    env: withContradiction(env, instance, read?.ledger, read?.records.letters),
+    env: { ...withContradiction(env, instance, read?.ledger, read?.records.letters), hasRecords },
     command,
     instance,
     lookup,

@@ -82,6 +82,7 @@ export function whyOwed(found: LetterEntry): string | undefined {
       : records.calls.some((call) => call.isSupplied && call.idempotencyKey === entry.key);
   const isOwed =
     !entry.isSuperseded &&
+    !entry.recorded &&
     step.compensation !== undefined &&
     (hasResult || isSupplied || step.compensation.isOnFailure) &&
     !progressOf(step, instance).hasPassedCompensation;

@@ -97,7 +97,7 @@ function leaveOpen(evidence: LetterEvidence): Proposal {
 }
 
 /** A key can have several dead letters, and the ledger reads only one, so none that could outrank this answer may differ. */
-function replaceAnswers(found: LetterEntry, resolution: string): readonly Settlement[] {
+export function replaceAnswers(found: LetterEntry, resolution: string): readonly Settlement[] {
   const { letter, entry, records } = found;
   const effects: readonly unknown[] = [ANSWER_RESOLUTIONS.kept, ANSWER_RESOLUTIONS.undone];
   return records.letters
@@ -144,7 +144,9 @@ function refuse(why: string): readonly Finding[] {
 /** Check an answer to the dead letter of an unknown outcome. */
 export function letterAnswerFindings(found: LetterEntry, answer: Answer): readonly Finding[] {
   const { letter, entry, step, ledger } = found;
-  if (entry.isContradicted && answer === "kept") {
+  if (entry.recorded && entry.answer === "undone" && answer !== "undone")
+    return refuse(`step '${entry.step}' was recorded as undone by hand, which is final`);
+  if (entry.isContradicted && answer === "kept" && !entry.recorded) {
     const detail = `this records that step '${entry.step}' is in effect again, although its provider has refused or compensated it, so a running saga goes on: first repeat the step by hand`;
     return [finding("Evidence", "warning", detail)];
   }

@@ -24,6 +24,10 @@ export function undoFindings(found: LetterEntry | undefined): readonly Finding[]
     const detail = `its service has confirmed a compensation of '${step.name}': resolve the dead letter instead`;
     return [finding("Earlier compensation", "forcible", detail)];
   }
+  if (entry.recorded && entry.answer === "undone") {
+    const detail = `'${step.name}' was recorded as undone by hand, so its compensation never runs`;
+    return [finding("Earlier compensation", "refusal", detail)];
+  }
   const owed = whyOwed(found);
   if (owed !== undefined) {
     const detail = `the saga has yet to compensate '${step.name}' itself, so a replay could undo it twice: ${owed}`;
@@ -48,7 +52,7 @@ export function undoFindings(found: LetterEntry | undefined): readonly Finding[]
     "unless the service shows that the step is still in effect, resolve the dead letter instead";
   const skip = skipAnswersOf(found.instance.snapshot)?.[key];
   const isAnswered = skip?.answer === "undone" && !skip.isCompensated;
-  if (isAnswered || letter.errorName === LATE_SUCCESS_AFTER_UNDO) {
+  if (isAnswered || entry.recorded || letter.errorName === LATE_SUCCESS_AFTER_UNDO) {
     const detail = `'${step.name}' was undone by hand, and a replay compensates it again: ${advice}`;
     return [finding("Earlier compensation", "forcible", detail)];
   }

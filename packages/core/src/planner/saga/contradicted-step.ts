@@ -1,4 +1,4 @@
-// A saga starts no further step while a provider contradicts a step that it relies on.
+// A saga starts no further step while a provider, or an operator's record, contradicts a step that it relies on.
 
 import { StepFailedError } from "../../instances/errors.ts";
 import { stepInstance } from "../../instances/step.ts";
@@ -8,7 +8,7 @@ import { decideStep } from "../../ledger/step-history/step-decision.ts";
 import { stepHistoryOf } from "../../ledger/step-history/step-history.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord, PastLetter } from "../../ports/records.ts";
-import { ownUndoOf, reliesOnOperator, runOf } from "../../ports/saga-snapshot.ts";
+import { ownUndoOf, reliesOnOperator, runOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
 import { requestWorkKey } from "../../ports/saga-work-keys.ts";
 import { requestsOf } from "../../sagas/chart-requests.ts";
 import { parseRequestId } from "../../sagas/request-id.ts";
@@ -18,9 +18,9 @@ import type { PlanEnvironment } from "../plan-environment.ts";
 
 /** Whether the plan of a saga's next transition needs its ledger. */
 export function mayBeContradicted({ phase, snapshot }: InstanceRecord): boolean {
-  // A saga that has completed can still be undone.
-  const mayGoOn = phase === "running" || phase === "compensating" || phase === "completed";
-  return mayGoOn && reliesOnOperator(runOf(snapshot));
+  // A completed saga can still be undone, and its run does not show what has been recorded since it completed.
+  if (phase === "completed") return stepCallsOf(snapshot) !== undefined;
+  return (phase === "running" || phase === "compensating") && reliesOnOperator(runOf(snapshot));
 }
 
 /** Why a running saga with this ledger starts no further step; undefined if it may. */
@@ -30,7 +30,7 @@ export function contradictionOf(
   const found = ledger && findContradicted(ledger);
   if (found === undefined) return undefined;
   const steps = [...found.path, found.entry].map(({ step }) => step);
-  return new StepContradictedError(steps.join(" › "));
+  return new StepContradictedError(steps.join(" › "), found.entry.recorded !== undefined);
 }
 
 /** The environment for planning the work of the saga with this ledger and these dead letters. */
@@ -40,7 +40,8 @@ export function withContradiction(
   ledger: readonly LedgerEntry[] | undefined,
   letters: readonly PastLetter[] = [],
 ): PlanEnvironment {
-  if (instance === undefined || ledger === undefined || !mayBeContradicted(instance)) return env;
+  if (instance === undefined || ledger === undefined) return env;
+  if (!mayBeContradicted(instance) && !ledger.some(({ recorded }) => recorded)) return env;
   const contradiction = instance.phase === "running" ? contradictionOf(ledger) : undefined;
   const saga = { instance, records: { calls: [], letters } };
   // Only the id of a replay is sent again, because a service applies it once. A new id could undo the step twice.
@@ -50,9 +51,12 @@ export function withContradiction(
     return letters.some(({ workKey, sentOccurrence }) => workKey === id && sentOccurrence);
   };
   const requestsNotToUndo = ledger
-    .filter(({ key, isContradicted }) => isContradicted && parseRequestId(key))
-    .filter(
-      (one) => !repeatsReplay(one) || decideStep(stepHistoryOf(saga, one)).effect === "refused",
+    .filter(({ key }) => parseRequestId(key))
+    .filter((one) =>
+      one.recorded
+        ? !one.isSuperseded
+        : one.isContradicted &&
+          (!repeatsReplay(one) || decideStep(stepHistoryOf(saga, one)).effect === "refused"),
     )
     .map(({ step }) => step);
   return { ...env, contradiction, requestsNotToUndo };

@@ -206,8 +206,12 @@ function planAfterStep(reply: Reply): Plan {
     return reported(reply, unconfirmed, { evidence: { kind: "reply-refused" } });
   // A success changes the picture if the saga has sent its compensation, or has been told of a refusal.
   const isNews =
-    isSupplied && event.type === success && (entry?.compensation ?? entry?.deadLetterId);
-  if ((hasResult || skip?.hasSucceeded) && !isNews) {
+    isSupplied &&
+    event.type === success &&
+    (entry?.compensation ?? entry?.deadLetterId ?? entry?.recorded);
+  const wasConfirmed =
+    skip?.hasSucceeded || (entry?.recorded && !entry.deadLetterId && isConfirmed(entry));
+  if ((hasResult || wasConfirmed) && !isNews) {
     const isSame =
       event.type === success &&
       (!hasResult || canonicalJson(event.payload ?? null) === canonicalJson(results[step] ?? null));

@@ -49,6 +49,11 @@ export function runOfStep(
   return { ...(isCancellation && { cancellationId: cause.id }), ...stored, revision };
 }
 
+/** A run that reads its ledger before each call, from `revision` on. A saga that has no valid run begins one. */
+export function relyingRun(run: SagaRun | undefined, revision: number): SagaRun {
+  return { number: revision, ...run, revision, reliesOnOperator: true };
+}
+
 function retriedIn(instance: InstanceRecord): Pick<SagaRun, "retried"> {
   const { context } = instance.snapshot as { readonly context?: { readonly error?: JsonObject } };
   const step = hasFailedToCompensate(instance) ? context?.error?.step : undefined;

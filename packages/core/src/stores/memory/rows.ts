@@ -11,7 +11,7 @@ import type { WorkerRegistration } from "../../ports/engine-store.ts";
 import type { GateKey } from "../../ports/gates.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { Found, KeyNote } from "../../ports/key-notes.ts";
-import type { Answer } from "../../ports/ledger-entry.ts";
+import type { Answer, HandRecords } from "../../ports/ledger-entry.ts";
 import type { PendingState } from "../../ports/pending-calls.ts";
 import type {
   ChartRecord,
@@ -120,6 +120,7 @@ export interface InstanceRow extends Omit<InstanceRecord, "snapshot"> {
   readonly startedAtMs: number;
   readonly updatedAtMs: number;
   readonly finishedAtMs: number | undefined;
+  readonly undoneByHand?: HandRecords | undefined;
 }
 
 export interface HistoryRow extends Omit<HistoryWrite, "snapshot"> {

@@ -33,7 +33,7 @@ import {
 import { settleItems } from "./settle-items.ts";
 import { writeAnswer } from "./write-answer.ts";
 import { writeEffects } from "./write-effects.ts";
-import { isUnchanged, writeHistory, writeInstance } from "./write-instance.ts";
+import { isUnchanged, recordEntries, writeHistory, writeInstance } from "./write-instance.ts";
 import {
   markLetterSent,
   resolveLetter,
@@ -88,6 +88,7 @@ function endCauses(db: MemoryDatabase, { project }: MemoryWorker, commit: StepCo
   requireAll("service call", ofKind(all, "effect-cut"), (cut) => cutEffect(db, cut));
   requireAll("timer", ofKind(all, "timer-fired"), (timer) => endFiredTimer(db, commit, timer));
   endBackoffs(db, commit);
+  for (const one of ofKind(all, "entries-recorded")) recordEntries(db, one);
   for (const one of ofKind(all, "effect-noted")) noteCall(db, one.effectId, one.note);
   for (const one of ofKind(all, "effect-abandoned")) noteEnding(db, one.effectId, "timed-out", 0);
   for (const one of ofKind(all, "effect-reported")) endReportedCall(db, one.effectId, one.ending);

@@ -36,7 +36,18 @@ export function writeInstance(
     startedAtMs: before?.startedAtMs ?? nowMs,
     updatedAtMs: nowMs,
     finishedAtMs: instance.status === "active" ? undefined : nowMs,
+    undoneByHand: before?.undoneByHand,
   });
+}
+
+/** Apply an `entries-recorded` settlement. */
+export function recordEntries(
+  db: MemoryDatabase,
+  { machineId, subject, undoneByHand }: Extract<Settlement, { readonly kind: "entries-recorded" }>,
+): void {
+  const key = keyOf(machineId, subject);
+  const row = db.instances.get(key);
+  if (row !== undefined) db.instances.put(key, { ...row, undoneByHand });
 }
 
 /** Whether an instance still exists with this revision. */

@@ -38,7 +38,8 @@ export function versionOf(db: MemoryDatabase, key: MemberKey): string {
     .filter(({ consumer, subject }) => consumer === key.machineId && subject === key.subject)
     .filter(({ source }) => source === "effect" || source === "state")
     .map((row) => JSON.stringify([row.id, row.occurrences, row.resolution, row.sentOccurrence]));
-  return [...calls, ...letters].sort().join("");
+  const { undoneByHand } = db.instances.get(keyOf(key.machineId, key.subject)) ?? {};
+  return [...calls, ...letters, JSON.stringify(undoneByHand) ?? ""].sort().join("");
 }
 
 function callsOf(db: MemoryDatabase, { machineId, subject, callKey }: MemberKey): EffectRow[] {

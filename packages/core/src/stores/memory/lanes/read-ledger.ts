@@ -114,7 +114,9 @@ function findSagaRecords(db: MemoryDatabase, { machineId, subject }: InstanceKey
     .filter(({ ref, status }) => ref.startsWith(LOOKUP_PREFIX) && status === "pending")
     .filter(({ commandId }) => commandId === undefined)
     .map((row) => ({ key: row.idempotencyKey, pending: toEffectRecord(db, row).pending ?? null }));
-  return { calls, followUps, letters: findPastLetters(db, { machineId, subject }) };
+  const letters = findPastLetters(db, { machineId, subject });
+  const { undoneByHand } = db.instances.get(keyOf(machineId, subject)) ?? {};
+  return { calls, followUps, letters, ...(undoneByHand && { undoneByHand }) };
 }
 
 function withChildren<Records extends SagaRecords>(db: MemoryDatabase, records: Records): Records {

@@ -33,6 +33,8 @@ export function createChangeNotification(): ChangeNotification {
         if ("commandId" in settlement) note(names.c, settlement.commandId);
         const { kind } = settlement;
         if (kind === "effect-parked" && settlement.isNews) note(names.i, `${machineId}/${subject}`);
+        if (kind === "entries-recorded")
+          note(names.i, `${settlement.machineId}/${settlement.subject}`);
         if ("letterId" in settlement || "resolution" in settlement) flags.d = 1;
       }
       if (deadLetters.length > 0) flags.d = 1;

@@ -44,6 +44,7 @@ import {
   advanceInstances,
   createInstances,
   holdInstances,
+  recordEntries,
   restartTimeBudgets,
 } from "./write-instances.ts";
 import { writeReceipts } from "./write-receipts.ts";
@@ -136,6 +137,7 @@ function settleCauses(
     ...markLettersSent(ofKind("letter-sent")),
     ...resolveLettersOfEffects(project, ofKind("letters-of-effect-resolved")),
     // Last, because every commit locks its calls before its instances.
+    ...recordEntries(ofKind("entries-recorded")),
     ...holdInstances(ofKind("instance-unchanged")),
   ];
 }

@@ -77,6 +77,20 @@ export function holdInstances(
   return [{ operation: "check instances", text: HOLD_INSTANCES, values }];
 }
 
+const RECORD_ENTRIES = `
+  UPDATE sagascope.instance SET undone_by_hand = $3::json WHERE machine_id = $1 AND subject = $2`;
+
+/** The statements for `entries-recorded` settlements. */
+export function recordEntries(
+  recorded: readonly Extract<Settlement, { readonly kind: "entries-recorded" }>[],
+): readonly Statement[] {
+  return recorded.map(({ machineId, subject, undoneByHand }) => ({
+    operation: "record entries as undone by hand",
+    text: RECORD_ENTRIES,
+    values: [machineId, subject, JSON.stringify(undoneByHand)],
+  }));
+}
+
 /** The statements that create instances. They fail if an instance was created concurrently, or has an outdated key tag. */
 export function createInstances(
   project: string,

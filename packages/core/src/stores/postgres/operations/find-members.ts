@@ -20,6 +20,7 @@ export const MEMBER_KEYS =
 
 /** The `FamilyMember.version` of `k`. It is derived from the rows, so it also shows what earlier releases write. */
 export const MEMBER_VERSION = `coalesce(md5(nullif(concat(
+  (SELECT m.undone_by_hand::text FROM sagascope.instance m WHERE m.machine_id = k.machine_id AND m.subject = k.subject),
   (SELECT string_agg(row(e.id, e.status, e.command_id, e.late, e.found, e.notes, e.items -> 'isSupplied', e.items -> 'answer')::text, '' ORDER BY e.id)
    FROM sagascope.effect e
    WHERE e.machine_id = k.machine_id AND e.subject = k.subject AND ${IS_MEANT_CALL}

@@ -40,6 +40,7 @@ export interface SagaRecordsRow {
   readonly calls: readonly PastCallRow[];
   readonly letters: readonly PastLetter[];
   readonly followUps?: readonly FollowUp[];
+  readonly undoneByHand?: SagaRecords["undoneByHand"] | null;
 }
 
 const IS_COMPENSATION = `starts_with(e.ref, '${COMPENSATION_PREFIX}')`;
@@ -97,6 +98,7 @@ const FIND_LETTERS = `
 export const SAGA_RECORDS = `json_build_object(
   'calls', (SELECT coalesce(json_agg(r), '[]') FROM (${CALLS}) r),
   'followUps', (SELECT coalesce(json_agg(r), '[]') FROM (${FOLLOW_UPS}) r),
+  'undoneByHand', i.undone_by_hand,
   'letters', (SELECT coalesce(json_agg(r), '[]') FROM (${LETTERS}) r))`;
 
 /** In two parts, because the console takes any name after `sagascope.` for a table when it restricts a statement to a role. */
@@ -114,8 +116,14 @@ export const IS_CANCEL_REQUESTED = `EXISTS (
   SELECT FROM sagascope.event e WHERE e.subject = i.subject AND ${IS_CANCELLATION} AND ${isOwnEvent("e", "i")} OFFSET 0)`;
 
 /** The records without the children, which `readSagaRecords` adds. */
-export function toSagaRecords({ calls, letters, followUps = [] }: SagaRecordsRow): SagaRecords {
-  return { calls: calls.map(toPastCall), followUps, letters };
+export function toSagaRecords(row: SagaRecordsRow): SagaRecords {
+  const { calls, letters, followUps = [], undoneByHand } = row;
+  return {
+    calls: calls.map(toPastCall),
+    followUps,
+    letters,
+    ...(undoneByHand && { undoneByHand }),
+  };
 }
 
 /** See `LaneStore.findPastLetters`. */
