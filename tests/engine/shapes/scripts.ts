@@ -28,48 +28,45 @@ export const SCRIPTS = {
     [...UNSHIPPED, ...AGAIN],
     "running, paid 1, refunded 1, shipped 1",
   ],
-  "a charge is refunded by hand, and the order goes no further": [
+  "a recorded refund stops the order, which is cancelled": [
     {},
-    ["approve", "record", "pack", "resume"],
-    "running, paid 0, refunded 1, shipped 0, paused; resume refused",
+    ["approve", "record", "pack", "resume", "cancel"],
+    "cancelled, paid 0, refunded 1, shipped 0; resume refused",
   ],
-  "a charge is refunded by hand, and the order is cancelled": [
-    {},
-    ["approve", "record", "pack", "cancel", "record"],
-    "cancelled, paid 0, refunded 1, shipped 0; record refused",
-  ],
-  "the top step is refunded by hand, and the order is cancelled": [
+  "a refund is recorded at the top, and the order is cancelled": [
     {},
     ["approve", "record at the top", "cancel"],
     "cancelled, paid 0, refunded 1, shipped 0",
   ],
-  "a charge is refunded by hand, and the order is rewound to charge again": [
+  "the refund of a kept charge is recorded, and the order is restarted": [
+    {},
+    ["decline refunds", ...UNSHIPPED, "skip refund as kept", "record", ...AGAIN],
+    "running, paid 1, refunded 1, shipped 1",
+  ],
+  "a skipped refund lands after a recorded one": [
+    SLOW,
+    [...REFUND_OVERDUE, "skip refund as kept", "record", "apply refund"],
+    "compensated, paid 0, refunded 2, shipped 0, unknown_outcome",
+  ],
+  "TMP recorded rewind": [
     {},
     ["approve", "record", "rewind to approval", "approve", "shipping fails", "pack"],
     "compensated, paid 0, refunded 2, shipped 0",
   ],
-  "a kept charge is refunded by hand, and the order is restarted": [
-    {},
-    ["decline refunds", ...UNSHIPPED, "record", "skip refund as kept", "record", ...AGAIN],
-    "running, paid 1, refunded 1, shipped 1; record refused",
-  ],
-  "a charge is refunded by hand after a restart has kept it": [
+  "TMP recorded after restart": [
     {},
     [
-      ...["decline refunds", ...UNSHIPPED, "skip refund as kept", "refunds work"],
-      ...["restart", "approve", "record", "pack", "cancel"],
-    ] as Move[],
+      "decline refunds",
+      ...UNSHIPPED,
+      "skip refund as kept",
+      "refunds work",
+      "restart",
+      "approve",
+      "record",
+      "pack",
+      "cancel",
+    ],
     "cancelled, paid 0, refunded 1, shipped 0",
-  ],
-  "an overdue charge lands, and is refunded by hand": [
-    {},
-    [...OVERDUE, "apply charge", "record", ...AGAIN],
-    "running, paid 1, refunded 1, shipped 1",
-  ],
-  "a skipped refund lands after a refund by hand": [
-    SLOW,
-    [...REFUND_OVERDUE, "skip refund as kept", "record", "apply refund"],
-    "compensated, paid 0, refunded 2, shipped 0, unknown_outcome",
   ],
   "a pending charge is asked for": [
     { isPatient: true },

@@ -1,5 +1,5 @@
 import type { Answer, LedgerEntry } from "@sagascope/core";
-import { effectText } from "@sagascope/core/internal/words";
+import { effectText, entryLabel } from "@sagascope/core/internal/words";
 import { tableText, timeText } from "./table-text.ts";
 
 const ROWS_MAX = 100;
@@ -35,7 +35,16 @@ export function ledgerText(ledger: readonly LedgerEntry[]): string {
     ["STEP", "KEY"],
   );
   const more = all.length - kept.size;
-  return more === 0 ? table : `${table}\nand ${more} more; --json prints all`;
+  const records = all.flatMap(({ entry }) => (kept.has(entry) ? recordText(entry) : []));
+  return [table, ...(more === 0 ? [] : [`and ${more} more; --json prints all`]), ...records].join(
+    "\n",
+  );
+}
+
+function recordText(entry: LedgerEntry): string | [] {
+  if (entry.recorded === undefined) return [];
+  const { by, at, reason } = entry.recorded;
+  return `${entryLabel(entry)} was recorded as undone by ${by} at ${timeText(new Date(at))}: ${reason}`;
 }
 
 function rowsOf(ledger: readonly LedgerEntry[], depth: number): readonly Row[] {
@@ -54,23 +63,24 @@ function mostImportant(ledger: readonly LedgerEntry[]): readonly LedgerEntry[] {
 }
 
 function rowOf({ entry, depth }: Row): string[] {
-  const { step, item, state, declared, attempts, key = "-", error, compensation, pending } = entry;
+  const { state, declared, attempts, key = "-", error, compensation, pending } = entry;
+  const { recorded } = entry;
   const effect = effectText(entry);
   // The error of a step that ran a child quotes the child's, which has its own row.
   const isExplained = entry.child?.ledger.some((one) => one.error ?? one.compensation?.error);
   const notes = [
-    declared && DECLARATIONS[declared],
+    declared && !recorded && DECLARATIONS[declared],
     entry.answer && ANSWER_NOTES[entry.answer],
     entry.source === "lookup" &&
       (state === "refused" ? "found by lookup" : "success found by lookup"),
     compensation?.source === "lookup" && "compensation found by lookup",
     pending ? pendingNote(entry, pending.until) : entry.isPending && openNote(entry),
-    entry.isContradicted && "contradicted by its provider",
+    entry.isContradicted && !recorded && "contradicted by its provider",
     entry.isMissed ? "missed event" : entry.isSuperseded && "earlier key",
     entry.isReadOnly && "read-only",
   ].filter(Boolean);
   return [
-    "  ".repeat(depth) + (item === undefined ? step : `${step}[${item}]`),
+    "  ".repeat(depth) + entryLabel(entry),
     notes.length === 0 ? effect : `${effect} (${notes.join(", ")})`,
     String(attempts),
     key,

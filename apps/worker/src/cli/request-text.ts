@@ -59,6 +59,8 @@ function actionWords(action: InstanceAction, needsResult = false): readonly stri
       return action.letterId === undefined ? call : ["--letter", action.letterId];
     case "skip":
       return needsResult ? [...call, "--output", "JSON"] : call;
+    case "record":
+      return ["--entry", shellWord(action.entry), "--answer", action.answer];
     case "send":
       return [shellWord(action.event), ...(needsResult ? ["--payload", "JSON"] : [])];
     case "compensate":

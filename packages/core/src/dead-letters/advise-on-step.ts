@@ -77,6 +77,13 @@ export const CONTRADICTION_ADVICE: StepAdvice = {
   actions: [],
 };
 
+const RECORDED_ADVICE: StepAdvice = {
+  ...CONTRADICTION_ADVICE,
+  notes: [
+    "The saga starts no further step. Cancel it to undo its other steps, or terminate it if it has passed its pivot.",
+  ],
+};
+
 const SKIP_COMPENSATION: AdvisedAction = {
   kind: "skip",
   explanation: "If you undo the step by hand or keep it, skip the compensation and say which.",
@@ -85,6 +92,7 @@ const SKIP_COMPENSATION: AdvisedAction = {
 
 /** What to do about a step that has stopped, has an unknown outcome or could not be compensated. */
 export function adviseOnStep(step: AdvisedStep): StepAdvice {
+  if (step.kind === "stopped" && step.hold === "recorded") return RECORDED_ADVICE;
   const isContradicted =
     step.kind === "stopped"
       ? step.hold === "stands"

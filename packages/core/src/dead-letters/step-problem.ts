@@ -28,8 +28,9 @@ interface Stopped {
   /**
    * Set if the call was not made because a provider had refused or compensated an earlier step. `stands`: that still blocks
    * the saga. `cancelled`: the saga has been cancelled since. `lifted`: the earlier step has been settled.
+   * `recorded`: like `stands`, but an operator has recorded the earlier step as undone by hand.
    */
-  readonly hold?: "stands" | "cancelled" | "lifted" | undefined;
+  readonly hold?: "stands" | "recorded" | "cancelled" | "lifted" | undefined;
 }
 
 /** A step that may have taken effect, and has an open dead letter. */

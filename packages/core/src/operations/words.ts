@@ -19,6 +19,7 @@ export {
   silentIntakesText,
 } from "../dead-letters/silent-intakes.ts";
 export { plural } from "../kernel/plural.ts";
+export { entryLabel } from "../ledger/ledger-standing.ts";
 export { advisedStepOf } from "./diagnosis/advised-step.ts";
 export { awaitedReceivers } from "./diagnosis/awaited-receivers.ts";
 export {

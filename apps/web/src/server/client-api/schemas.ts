@@ -143,6 +143,10 @@ const ledgerEntry = z.object({
   state: z.enum(LEDGER_STATES),
   declared: z.enum(["applied", "undone", "resolved"]).optional(),
   answer: z.enum(ANSWERS).optional().describe("What the operator found."),
+  recorded: z
+    .object({ by: z.string(), at: z.string(), reason: z.string() })
+    .optional()
+    .describe("Who recorded the step as undone by hand, when and why."),
   hasSucceeded: z.literal(true).optional().describe("The service has reported the step's success."),
   ...attempts.shape,
   compensation: attempts.optional(),
@@ -156,7 +160,9 @@ const ledgerEntry = z.object({
   isContradicted: z
     .literal(true)
     .optional()
-    .describe("The saga counts on the step, but its provider has refused or compensated it."),
+    .describe(
+      "The saga counts on the step, but its provider has refused or compensated it, or it is recorded as undone.",
+    ),
   isSuperseded: z.literal(true).optional(),
   isMissed: z.literal(true).optional(),
   isReadOnly: z.literal(true).optional(),

@@ -4,6 +4,7 @@ import type { StatusFacts } from "@sagascope/core/internal/status";
 import {
   choicesText,
   EXPIRED_STORY_TEXT,
+  entryLabel,
   isSerial,
   ownActionsOf,
   shownCausesOf,
@@ -121,7 +122,15 @@ export function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): s
     ["STILL IN EFFECT", "KEY"],
   );
   const more = inEffectCount - inEffect.length;
-  return `${table}${more > 0 ? `\nand ${more} more; 'sagascope instances show --json' prints all` : ""}\n\n`;
+  return `${table}${more > 0 ? `\nand ${more} more; 'sagascope instances show --json' prints all` : ""}${recordText(inEffect)}\n\n`;
+}
+
+/** One command, for the first step that can be recorded, preferably one whose effect is not meant to stay. */
+function recordText(inEffect: Diagnosis["inEffect"]): string {
+  const recordable = inEffect.filter(({ record }) => record !== undefined);
+  const effect = recordable.find(({ mayRemain }) => !mayRemain) ?? recordable[0];
+  if (effect?.record === undefined) return "";
+  return `\nif you have undone ${entryLabel(effect)} by hand: ${suggestionText(effect.record)}`;
 }
 
 function positionsText(

@@ -26,6 +26,8 @@ export interface SuggestedAction {
     | "skip"
     /** Go on without a step after the pivot. */
     | "pass-over"
+    /** Record that a step was undone by hand. */
+    | "record"
     | "send"
     | "send-reply"
     | "abandon-pivot"

@@ -18,16 +18,20 @@ export function contradictionActions(
   const held = family
     .map((one) => facts.instances.find(isAt(one)))
     .findLast((instance) => isHeldBack(instance?.reading));
-  const letterId = held?.ledger && findContradicted(held.ledger)?.entry.deadLetterId;
-  if (held === undefined || !letterId) return undefined;
+  const entry = held?.ledger && findContradicted(held.ledger)?.entry;
+  if (held === undefined || entry === undefined) return undefined;
+  // A record is final, so no answer lets the saga go on.
+  const letterId = entry.recorded ? undefined : entry.deadLetterId;
   const isStopped = isAt(at)(held) && ["stopped", "dead-letter"].includes(problem.kind);
-  if (!isStopped && problem.letterId !== letterId) return undefined;
+  if (!isStopped && (letterId === undefined || problem.letterId !== letterId)) return undefined;
   // A pivot that may have taken effect has to be settled before the saga can compensate.
   const atPivot = problem.kind === "stopped" && problem.pivot === "at" && problem.isInDoubt;
   return [
     ...(atPivot
       ? usual.filter(({ onlyIf }) => onlyIf)
       : [onInstance("compensate", held, { kind: "compensate" })]),
-    { ...answerLetter(letterId), answers: ["kept"], isRepeatedByHand: true },
+    ...(letterId === undefined
+      ? []
+      : [{ ...answerLetter(letterId), answers: ["kept"], isRepeatedByHand: true } as const]),
   ];
 }

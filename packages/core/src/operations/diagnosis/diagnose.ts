@@ -19,6 +19,7 @@ import { withLateCauses } from "./late-events.ts";
 import { asideStanding, letterCause, toLateEvent } from "./letter-causes.ts";
 import { findUnpaidWait, roleOf } from "./letter-role.ts";
 import { isImported, rejecterOf } from "./observed-flow.ts";
+import { withRecordAction } from "./offer.ts";
 import { deliveryCause, type Inquiry, locate, throughChild } from "./own-causes.ts";
 import { isAt, type Position } from "./place.ts";
 import { stoppedByChild } from "./restart-advice.ts";
@@ -306,7 +307,9 @@ function effectsOf(facts: SubjectFacts, instances: readonly InstanceFacts[]): Fa
   const listing = instances.flatMap((one) => (sagaModelOf(one.chart) ? one : below(one)));
   const hiddenMachines = facts.isPartial ? hiddenBelow(facts, instances) : [];
   return {
-    inEffect: listing.flatMap(({ effects }) => effects?.listed ?? []),
+    inEffect: listing
+      .flatMap(({ effects }) => effects?.listed ?? [])
+      .map((one) => withRecordAction(facts, one)),
     inEffectCount: listing.reduce((sum, { effects }) => sum + (effects?.count ?? 0), 0),
     ...(hiddenMachines.length > 0 && { hiddenMachines }),
     areChildrenIdle: instances.every(hasIdleChildren),

@@ -127,7 +127,7 @@ function unknownOutcome(letter: LetterFacts, instance: InstanceFacts | undefined
   const letters = found ? [...requestLettersOf(found), found.letter] : [];
   const isCopy = letter.earlierEvents === "equal";
   const compensation = isCopy ? "none" : replayOf(letter, found);
-  const isContradicted = entry?.isContradicted && isHeldBack(found);
+  const isContradicted = entry?.isContradicted && !entry.recorded && isHeldBack(found);
   return {
     kind: "unknown-outcome",
     ...(instance && placeOfCall(instance.chart, letter.ref)),

@@ -7,10 +7,12 @@ import { seenOf, targetsOf } from "../commands/seen-facts.ts";
 import { allows } from "../findings.ts";
 import { abandonFindings } from "../instances/plan-abandon-pivot.ts";
 import { checkSkipAnswer } from "../instances/skip-answer.ts";
+import { recordFindings } from "../ledger/record-findings.ts";
 import { letterEntryOf } from "../letters/letter-entry.ts";
 import { letterAnswerFindings } from "../letters/plan-resolution.ts";
 import { undoFindings } from "../letters/undo-findings.ts";
-import { type SuggestedAction, type SuggestedRequest, withAnswer } from "./advice.ts";
+import { onInstance, type SuggestedAction, type SuggestedRequest, withAnswer } from "./advice.ts";
+import type { RemainingEffect } from "./in-effect.ts";
 import { reachesExpiredKey } from "./key-advice.ts";
 import { isAt } from "./place.ts";
 import { allowsRestart } from "./restart-advice.ts";
@@ -38,6 +40,16 @@ export function offer(
     if (answers ? answers.length === 0 : !isAllowed()) return [];
     return { ...action, ...(answers && { answers }), request: bound(target, request) };
   });
+}
+
+/** An effect with the action that records it as undone by hand, if that is allowed. */
+export function withRecordAction(facts: SubjectFacts, effect: RemainingEffect): RemainingEffect {
+  const { step, key: entry = step, standing } = effect;
+  // The checks need the saga's own records, which are not read for a child that has nothing open.
+  if (!facts.instances.find(isAt(effect))?.reading && standing === "in-doubt") return effect;
+  const action = onInstance("record", effect, { kind: "record", entry, answer: "undone" });
+  const [record] = offer(facts, [action]);
+  return record ? { ...effect, record } : effect;
 }
 
 function repeatsOvertakenAction({ letters }: SubjectFacts, request: SuggestedRequest): boolean {
@@ -89,6 +101,7 @@ function passes(
   const { action } = request;
   if (action.kind === "skip" && action.answer && action.call)
     return allows(checkSkipAnswer(reading, action.call, action.answer).findings);
+  if (action.kind === "record") return allows(recordFindings(reading, action.entry));
   if (action.kind !== "compensate") return true;
   return action.abandonPivot
     ? allows(abandonFindings(reading, action.answer))

@@ -62,7 +62,8 @@ const UNTIL_DECIDED = "the provider decides, or an operator terminates the saga"
 
 const HOLD_TEXTS = {
   stands: "a provider has refused or compensated a step that the saga relies on",
-  cancelled: "a provider has refused or compensated a step that the saga relies on",
+  recorded: "a step that the saga relies on was recorded as undone by hand",
+  cancelled: "a step that the saga relies on is no longer in effect",
   lifted: "an earlier step was not in effect",
 } as const satisfies Record<NonNullable<ProblemOf<"stopped">["hold"]>, string>;
 

@@ -1,4 +1,5 @@
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
+import { findContradicted } from "../../ledger/ledger-standing.ts";
 import { contradictionOf } from "../../planner/saga/contradicted-step.ts";
 import { groupRefOf, itemIndexOf } from "../../ports/item-groups.ts";
 import { hasAcceptedCancellation } from "../../sagas/saga-state.ts";
@@ -10,17 +11,19 @@ export function isHeldBack(read: SagaLedger | undefined): boolean {
 }
 
 /**
- * For a call that was not made because of a contradiction: whether that `stands`, stands in a saga that is `cancelled`, or has
+ * For a call that was not made because of a contradiction: whether that `stands`, stands because the step is `recorded`, stands in a saga that is `cancelled`, or has
  * been `lifted`. Undefined for any other call.
  */
 export function holdOf(
   read: SagaLedger | undefined,
   callId: string,
-): "stands" | "cancelled" | "lifted" | undefined {
+): "stands" | "recorded" | "cancelled" | "lifted" | undefined {
   const call = read?.records.calls.find(({ id }) => id === callId);
   if (read === undefined || call?.errors.at(-1)?.code !== "STEP_CONTRADICTED") return undefined;
-  if (contradictionOf(read.ledger) === undefined) return "lifted";
-  return hasAcceptedCancellation(read.instance.snapshot) ? "cancelled" : "stands";
+  const entry = findContradicted(read.ledger)?.entry;
+  if (entry === undefined) return "lifted";
+  if (hasAcceptedCancellation(read.instance.snapshot)) return "cancelled";
+  return entry.recorded ? "recorded" : "stands";
 }
 
 /** A finding if a running saga starts no further step. One that is being cancelled only has to end its calls. */

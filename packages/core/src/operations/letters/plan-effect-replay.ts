@@ -108,7 +108,7 @@ interface RepeatPrediction {
 }
 
 const NOT_MADE =
-  "the saga is being cancelled, and a provider has refused or compensated a step that it relies on, so this step ends without a call";
+  "the saga is being cancelled, and a step that it relies on is no longer in effect, so this step ends without a call";
 
 /** What repeating a call can lead to. */
 export function predictRepeat(
