@@ -146,6 +146,44 @@ describe("ActionDialog", () => {
     expect([(await force()).checked, isDisabled()]).toEqual([false, true]);
   });
 
+  it.each([true, false])(
+    "offers to force a refused undo only if force would help: %s",
+    async (forcible) => {
+      const detail = "it is too late";
+      const checks = [{ name: "Undo window", ok: false, detail, forcible }];
+      renderWithMockServer(
+        <ActionDialog
+          moment={MOMENT}
+          kind="undo"
+          onKind={() => {}}
+          onClose={() => {}}
+          renderPreview={() => null}
+        />,
+        {
+          "operations.undo": ({ force }: { readonly force?: boolean }) => ({
+            ...answer(true, force ? "done" : "refused"),
+            report: {
+              ...report(true),
+              kind: "undo",
+              checks,
+              ...(force ? { warnings: [detail] } : { outcome: "refused", refusals: [detail] }),
+            },
+          }),
+        },
+      );
+      fireEvent.change(screen.getByRole("textbox", { name: /Reason/ }), {
+        target: { value: "asked" },
+      });
+      await screen.findByText("The dry run was refused.");
+      const force = screen.queryByRole("checkbox", { name: /^Force/ });
+      expect(force !== null).toBe(forcible);
+      if (force === null) return;
+      fireEvent.click(force);
+      await screen.findByText(/Would undo by force/);
+      expect(button("Undo the saga").disabled).toBe(false);
+    },
+  );
+
   it("starts a dry run as soon as an event is picked from the list, but for a typed event only after a pause", async () => {
     const sent = renderDialog();
     for (const text of ["O", "OD", "ODD"]) fireEvent.change(typed(), { target: { value: text } });

@@ -81,6 +81,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       | "calls"
       | "retries"
       | "isCancelling"
+      | "isUndone"
       | "wakeAt"
       | "round"
       | "endedBy"
