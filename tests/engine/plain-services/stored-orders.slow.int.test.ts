@@ -227,6 +227,24 @@ it("leaves an order at its step, however and however often its message is retrie
   expect(await storedVisits()).toEqual(visitsIn([...healthy, ...failing, recovered]));
 });
 
+it("words a diagnosis without the package of its types, unless an observer lists one outside it", async () => {
+  const types = ["Placed", "Paid", "Picked"].map((name) => `com.example.shop.${name}`);
+  await register({ types });
+  await store([
+    ...ordersOf([0, 25], types.join(" ")),
+    ...ordersOf([30, 1], types.slice(0, 2).join(" ")),
+  ]);
+  await index();
+  const { lead, summary, causes } = (await diagnosisOf("order-30")) ?? {};
+  expect(summary).toMatch(/since Paid.* Picked usually follows/);
+  expect(`${lead} ${summary}`).not.toContain("example");
+  expect(causes?.[0]?.problem).toMatchObject({ usually: { after: { event: types[1] } } });
+
+  await register({ types: [...types, "com.example.billing.Paid"] });
+  await index();
+  expect((await diagnosisOf("order-30"))?.summary).toContain("since shop.Paid");
+});
+
 it("indexes an event whose transaction commits after a later one", async () => {
   await register();
   const [slow, fast] = [ordersOf([1, 1], "placed"), ordersOf([2, 1], "placed")];

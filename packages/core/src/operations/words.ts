@@ -35,6 +35,7 @@ export { endClause, withFailedItem } from "./diagnosis/failure-text.ts";
 export { type Outline, outlineOf } from "./diagnosis/lead-text.ts";
 export { ownActionsOf } from "./diagnosis/own-actions.ts";
 export { because, lastLookupText, stepText, type Wording } from "./diagnosis/problem-text.ts";
+export { packageIn, withoutPackage } from "./diagnosis/short-types.ts";
 export {
   isHeldUp,
   newAddressesText,

@@ -38,6 +38,7 @@ import {
   type Wording,
   whereText,
 } from "./problem-text.ts";
+import { withShortTypes } from "./short-types.ts";
 import { inSequence } from "./usually-text.ts";
 
 export type Worded = Explanation & { readonly status?: string };
@@ -98,7 +99,8 @@ export function fullNameOf(at: Position): string {
 }
 
 /** The answer first, then each instance that waits for the one before it, and last the other ways out of that wait. */
-export function sentencesOf(cause: Worded, wording: Wording): readonly string[] {
+export function sentencesOf(found: Worded, wording: Wording): readonly string[] {
+  const cause = withShortTypes(found);
   const { links, deadEnd } = cause;
   // A parent that has ended is itself the answer, so its family is told from the top down.
   const families: string[][] = [[]];

@@ -7,6 +7,7 @@ import { withKeyAdvice } from "./key-advice.ts";
 import { leadOf } from "./lead-text.ts";
 import { offer } from "./offer.ts";
 import { isAt, type PathLevel } from "./place.ts";
+import { packageIn } from "./short-types.ts";
 import type { SubjectFacts } from "./subject-facts.ts";
 
 /**
@@ -106,7 +107,7 @@ export function toDiagnosis(
     ...(lateEvents.length > 0 && { lateEvents }),
     ...(leftWaiting.length > 0 && { leftWaiting }),
   };
-  const causes = mostUrgent(found).map((cause, at, all) =>
+  const causes = withTypePackage(facts, mostUrgent(found)).map((cause, at, all) =>
     at === all.length - 1 ? { ...withWaitingCalls(facts, cause), ...notes } : cause,
   );
   const [first] = causes;
@@ -119,6 +120,18 @@ export function toDiagnosis(
     causes: causes.map((cause) => toCause(facts, cause)),
     ...effects,
   };
+}
+
+function withTypePackage(
+  facts: SubjectFacts,
+  causes: readonly FoundCause[],
+): readonly FoundCause[] {
+  if (facts.instances.length > 0) return causes;
+  const known = facts.observers
+    .filter(({ topic }) => facts.events.some((event) => event.topic === topic))
+    .flatMap(({ types = [] }) => types);
+  const typePackage = packageIn(causes, [...known, ...facts.events.map(({ type }) => type)]);
+  return typePackage ? causes.map((cause) => ({ ...cause, typePackage })) : causes;
 }
 
 /** A dead letter that blocks nothing does not say why its instance is not advancing. */

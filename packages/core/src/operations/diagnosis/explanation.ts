@@ -253,6 +253,8 @@ export interface Explanation {
   readonly exits?: Exits | undefined;
   /** For a subject without an instance: the services that receive one of its events, and have sent none. */
   readonly silent?: readonly ServiceEvent[] | undefined;
+  /** For a subject without an instance: the package that all its services' types share, which the text leaves out. */
+  readonly typePackage?: string;
   /** Set for an imported dead letter if nothing shows whether the subject depends on its service. */
   readonly doubt?: Doubt | undefined;
   /** On the last cause: the subject's imported dead letters that, by its documents or chart, do not hold it up. */

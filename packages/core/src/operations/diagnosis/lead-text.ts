@@ -32,6 +32,7 @@ import {
   type Wording,
   whereText,
 } from "./problem-text.ts";
+import { withShortTypes } from "./short-types.ts";
 
 const LEAD_LENGTH_MAX = 160;
 const ERROR_LENGTH_MAX = 70;
@@ -54,7 +55,8 @@ export interface Outline {
   readonly notes: string;
 }
 
-export function outlineOf(cause: Worded, given: Wording = {}): Outline {
+export function outlineOf(found: Worded, given: Wording = {}): Outline {
+  const cause = withShortTypes(found);
   const { links, at, deadEnd, isElsewhere } = cause;
   const wording = { ...given, isBrief: at.steps !== undefined && deadEnd === undefined };
   const lead = leadOf(cause, wording);
@@ -126,7 +128,8 @@ function additionTo(
 }
 
 /** The answer in one short sentence: `Paused at charge: bank answered 503 (2 attempts).` */
-export function leadOf(cause: Worded, wording: Wording = {}): string {
+export function leadOf(found: Worded, wording: Wording = {}): string {
+  const cause = withShortTypes(found);
   if (cause.deadEnd) return leadOf(cause.deadEnd, wording);
   const name = nameAt(cause, cause.links.length);
   const sentenceWith = (length: number): string =>

@@ -1,10 +1,12 @@
 import type { QuietOrders } from "@sagascope/core/internal";
 import {
   newAddressesText,
+  packageIn,
   pauseText,
   receiverText,
   UNCONFIRMED_TEXT,
   usualText,
+  withoutPackage,
   withTied,
 } from "@sagascope/core/internal/words";
 import { useState } from "react";
@@ -25,7 +27,10 @@ export function countQuiet({ groups }: QuietOrders): number {
 
 /** The observed orders that have waited much longer than similar ones did, by their last event. */
 export function QuietCard(props: { readonly quiet: QuietOrders; readonly onClose: () => void }) {
-  const { groups, possible, newAddresses, at } = props.quiet;
+  const { groups, possible, newAddresses, at } = withoutPackage(
+    props.quiet,
+    packageIn(props.quiet),
+  );
   const notes = [
     pauseText(props.quiet) ?? (groups.length + possible.length === 0 && emptyText(props.quiet)),
     newAddressesText(newAddresses),

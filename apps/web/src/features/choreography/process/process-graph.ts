@@ -1,6 +1,6 @@
 import type { QuietOrders } from "@sagascope/core/internal";
 import { groupBy } from "@sagascope/core/internal/group-by";
-import { awaitedReceivers } from "@sagascope/core/internal/words";
+import { awaitedReceivers, packageIn, withoutPackage } from "@sagascope/core/internal/words";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import type { ProcessView, SubjectPath } from "../choreography.ts";
 import { arrowId } from "../scene/map-lines.ts";
@@ -17,7 +17,7 @@ export interface Stalled {
 
 export interface Step extends Readonly<ProcessView["steps"][number]>, Stalled {
   readonly id: string;
-  /** Its type, and where that comes from if another step has the same type. */
+  /** Its type without a shared package, and where that comes from if another step has the same type. */
   readonly name: string;
   readonly receivers: readonly ProcessReceiver[];
   readonly openLetters: number;
@@ -95,12 +95,13 @@ export function processGraphOf(
   const distinct = [...groupBy([...view.steps, ...unsampled], stepId).values()].flatMap((same) =>
     same.slice(0, 1),
   );
+  const shown = withoutPackage(distinct, packageIn(distinct));
   const steps = distinct.map(
-    (step): Step => ({
+    (step, at): Step => ({
       ...step,
       ...stalledAt("stepId", stepId(step)),
       id: stepId(step),
-      name: nameOf(step, distinct),
+      name: nameOf(shown[at] ?? step, shown),
       receivers: view.receivers.filter(
         ({ topic, types }) => topic === step.topic && types.includes(step.event),
       ),

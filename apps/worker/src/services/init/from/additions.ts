@@ -4,6 +4,7 @@ import { groupBy } from "@sagascope/core/internal/group-by";
 import { byFrequency, distinct } from "./collections.ts";
 import { fieldText, type Row } from "./fields.ts";
 import { guessOrderId, type IdFields, namedOrderId } from "./guess-order-id.ts";
+import { serviceNameOf } from "./guess-services.ts";
 import {
   type Expected,
   expectedOf,
@@ -132,7 +133,9 @@ export function findAdditions(
   const newSources = plan.deadLetterSources.filter(
     ({ name, queue }) =>
       !sources.some((one) =>
-        one.adapter ? one.name === name : (one.queues ?? [one.queue]).includes(queue),
+        one.adapter
+          ? serviceNameOf(one.name) === serviceNameOf(name)
+          : (one.queues ?? [one.queue]).includes(queue),
       ),
   );
   const namesOf = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name);

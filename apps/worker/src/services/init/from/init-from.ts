@@ -12,6 +12,7 @@ import { findConfig } from "../../up/locate-project.ts";
 import { loadProject } from "../../worker/load-project.ts";
 import { createFile, libraryOf } from "../scaffold.ts";
 import { findAdditions, orderIdIn } from "./additions.ts";
+import { agreeOnServices } from "./agree-on-services.ts";
 import { brokerOf, urlSettingOf } from "./broker-url.ts";
 import { best, byFrequency, distinct } from "./collections.ts";
 import { fieldText, findNamed, type Row, rowOf } from "./fields.ts";
@@ -78,7 +79,9 @@ export async function initFrom(
     throwIfStopped(signal),
   );
   const rows = distinct(survey.samples.map(rowOf));
-  const { plan, ids } = await agreeOnFields(survey, rows, project, options);
+  const { plan: guessed, ids } = await agreeOnFields(survey, rows, project, options);
+  const dialogue = { note: options.note, ask: (question: string) => prompt(options, question) };
+  const plan = project === undefined ? await agreeOnServices(guessed, ids, dialogue) : guessed;
 
   const url = urlSettingOf(options.url, variables);
   const linked = `${ids.size} of ${survey.samples.length}`;
@@ -212,12 +215,8 @@ async function agreeOnFields(
   project: Project | undefined,
   options: InitFromOptions,
 ) {
-  const { note, signal } = options;
-  const ask = async (question: string) => {
-    const answer = (await options.ask?.(question, signal))?.trim();
-    throwIfStopped(signal);
-    return answer;
-  };
+  const { note } = options;
+  const ask = (question: string) => prompt(options, question);
   const fields = `The messages have these fields: ${namesText(candidatesOf(rows))}`;
   const all = distinct(rows.flatMap(({ values }) => [...values.keys()]));
   /** The fields that the user names instead; undefined if the guess is accepted. */
@@ -277,6 +276,12 @@ async function agreeOnFields(
     typeNames = await correct(question, "event type", choices);
     if (typeNames === undefined) return { plan, ids };
   }
+}
+
+async function prompt({ ask, signal }: InitFromOptions, question: string) {
+  const answer = (await ask?.(question, signal))?.trim();
+  throwIfStopped(signal);
+  return answer;
 }
 
 function emptySampleText(

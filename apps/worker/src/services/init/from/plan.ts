@@ -34,6 +34,7 @@ export interface Observer extends Service {
   readonly source: string | undefined;
   readonly searchable?: readonly string[] | undefined;
   readonly compareBy?: string | undefined;
+  readonly finalTypes?: readonly string[];
 }
 
 export interface Source extends DeadLetterQueue {

@@ -170,12 +170,20 @@ function sectionsOf(
 ): string[] {
   const isKafka = plan.broker === "kafka";
   const topicSetting = `topic: ${literal(topic)}`;
-  const observer = ({ name, source, types, searchable = [], compareBy }: Observer) =>
+  const observer = ({
+    name,
+    source,
+    types,
+    finalTypes = [],
+    searchable = [],
+    compareBy,
+  }: Observer) =>
     object([
       `name: ${literal(name)}`,
       topicSetting,
       ...(source === undefined ? [] : [`source: ${literal(source)}`]),
       ...(types.length === 0 ? [] : [`types: ${list(types)}`]),
+      ...(finalTypes.length === 0 ? [] : [`finalTypes: ${list(finalTypes)}`]),
       ...(searchable.length === 0 ? [] : [`searchable: ${list(searchable)}`]),
       ...(compareBy === undefined ? [] : [`compareBy: ${literal(compareBy)}`]),
     ]);
