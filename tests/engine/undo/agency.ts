@@ -70,7 +70,10 @@ export async function openAgency(installation: Installation) {
       diagnose: async () => (await backend.diagnose(id)).diagnosis,
     };
   }
-  return { ...shop, client, world, answerOf, book };
+  /** A client waits for an answer only once the new worker holds its shards. */
+  const deploy = (...machines: readonly MachineDefinition[]) =>
+    shop.deploy(...machines).then(() => shop.pass());
+  return { ...shop, deploy, client, world, answerOf, book };
 }
 
 /** Steps that record their calls. */

@@ -33,6 +33,10 @@ export function undoRulesContract(
         .machine(),
     );
     expect(await trip.cancel()).toMatch(/^too_late/);
+    expect(await trip.diagnose()).toMatchObject({
+      causes: [{ actions: [] }],
+      reversal: { undo: { request: { action: { kind: "undo" } } } },
+    });
     expect(await trip.undo({ reason: "plans changed" })).toBe("taken");
     expect(await trip.undo()).toBe("taken");
     expect(await trip.cancel()).toBe("taken");
@@ -50,6 +54,7 @@ export function undoRulesContract(
     });
     expect(await trip.endings()).toEqual(["completed", "undone"]);
     expect(await trip.letters()).toEqual([]);
+    expect((await trip.diagnose())?.summary).toContain("completed, but was then undone");
     expect((await trip.operate({ kind: "restart" })).outcome).toBe("refused");
   });
 
@@ -177,6 +182,7 @@ export function undoRulesContract(
       release("ship");
       await agency.pass();
       expect(await trip.undo({ id: "u-1" })).toContain(why);
+      expect((await trip.diagnose())?.reversal).toEqual({ text: expect.stringContaining(why) });
       expect((await trip.operate({ kind: "undo", force: true })).refusals).toEqual([
         expect.stringContaining(why),
       ]);
@@ -211,6 +217,7 @@ export function undoRulesContract(
       });
       await agency.pass(2_000);
       expect(await trip.undo()).toMatch(/^too_late: .*completed more than/);
+      expect((await trip.diagnose())?.reversal).toEqual({ text: expect.stringContaining("force") });
       expect((await trip.operate({ kind: "undo" })).outcome).toBe("refused");
       expect([calls, await trip.letters()]).toEqual([["charge"], []]);
       expect((await trip.operate({ kind: "undo", force: true })).outcome).toBe("processed");
@@ -289,6 +296,9 @@ export function undoRulesContract(
       room,
     );
     expect(await trip.undo()).toContain("step 'stay › key' has no compensation");
+    expect((await trip.diagnose())?.reversal).toEqual({
+      text: expect.stringContaining("stay › key"),
+    });
     expect(calls).toEqual(["key", "room", "charge"]);
   });
 
@@ -307,6 +317,23 @@ export function undoRulesContract(
     await agency.deploy({ ...next, previous: [old] });
     expect(await trip.undo()).toBe("taken");
     expect([calls, await trip.letters()]).toEqual([["hotel", "undo hotel"], []]);
+  });
+
+  it("follows a declaration that the current version has added to a step", async () => {
+    const { calls, undoable, invokeOf } = createSuppliers();
+    const versionOf = (version: string, email: object) =>
+      defineSaga("amended", { version })
+        .step("charge", undoable("charge"))
+        .step("email", { invoke: invokeOf("email"), ...email })
+        .machine();
+    const trip = await agency.book(versionOf("1", {}));
+    await agency.deploy({
+      ...versionOf("2", { compensate: false }),
+      previous: [versionOf("1", {})],
+    });
+    expect((await trip.operate({ kind: "undo" }, true)).refusals).toEqual([]);
+    expect(await trip.undo()).toBe("taken");
+    expect([calls, await trip.status()]).toEqual([["charge", "email", "undo charge"], "cancelled"]);
   });
 
   it("dead-letters a compensation that fails, and publishes undone once it has been repaired", async () => {

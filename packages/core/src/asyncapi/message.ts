@@ -1,6 +1,6 @@
 import type { Chart } from "../charts/chart.ts";
 import type { PublicationSpec } from "../charts/publications.ts";
-import { CANCEL_EVENT } from "../envelope/event-names.ts";
+import { CANCEL_EVENT, UNDO_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { type ChartRequest, replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import { sagaModelOf } from "../sagas/saga-model.ts";
@@ -121,7 +121,11 @@ export function publicationMessage(
     name: type,
     type,
     summary:
-      event === null ? `Published on entering ${from}.` : `Published on '${event}' from ${from}.`,
+      event === UNDO_EVENT
+        ? "Published when a saga that had completed has been undone."
+        : event === null
+          ? `Published on entering ${from}.`
+          : `Published on '${event}' from ${from}.`,
     data: { type: "object", ...(fields === null ? {} : { properties }) },
     ...schemaFor(schemas, type),
   };

@@ -1,5 +1,6 @@
 import type { Chart } from "../charts/chart.ts";
 import { transitionEventType } from "../charts/graph.ts";
+import { UNDONE_ENDING } from "../charts/publish-declaration.ts";
 import { START_EVENT } from "../envelope/event-names.ts";
 import type { JsonObject } from "../kernel/json.ts";
 import { namedStepsOf, type SagaModel, sagaModelOf } from "../sagas/saga-model.ts";
@@ -54,7 +55,7 @@ export function sagaEventData(chart: Chart): ReadonlyMap<string, JsonObject> {
         (what) => [stepEventType(chart.id, name, what), { ...NO_DATA, ...mark }] as const,
       ),
     ),
-    ...[completed, failed, compensationFailed].map(
+    ...[completed, failed, compensationFailed, UNDONE_ENDING].map(
       (state) => [transitionEventType(chart.id, state), context] as const,
     ),
   ]);

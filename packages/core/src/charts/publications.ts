@@ -1,6 +1,7 @@
+import { UNDO_EVENT } from "../envelope/event-names.ts";
 import type { Chart } from "./chart.ts";
 import { graphTransitionsOf, transitionEventType } from "./graph.ts";
-import { PUBLISH_TAG } from "./publish-declaration.ts";
+import { PUBLISH_TAG, publishedResultsOf, UNDONE_ENDING } from "./publish-declaration.ts";
 import { type IndexedState, indexStates } from "./state-index.ts";
 import { derivedFactsOf } from "./xstate/derived-facts.ts";
 
@@ -36,7 +37,20 @@ export function publicationsOf(chart: Chart): PublicationSpec[] {
     fields: null,
     from: state === "" ? chart.id : `${chart.id}.${state}`,
   }));
-  return [...declared, ...emitted];
+  return [...declared, ...emitted, ...undonePublication(chart, index.all)];
+}
+
+/**
+ * The end event of a saga that is undone after its completion, which no state declares. It is listed only for a saga that
+ * uses `publishResults` or `undoWithinMs`, so that any other has the same document as in xstate-statemachine.
+ */
+function undonePublication(chart: Chart, states: readonly IndexedState[]): PublicationSpec[] {
+  const isListed = publishedResultsOf(chart.states?.failed) ?? chart.meta?.undoWithinMs;
+  if (!isListed || states.some(({ state }) => Object(state.meta?.sagaStep).isPivot)) return [];
+  const type = transitionEventType(chart.id, UNDONE_ENDING);
+  return [
+    { type, source: "state", from: `${chart.id}.completed`, event: UNDO_EVENT, fields: null },
+  ];
 }
 
 /** A transition, with the states that it enters. */

@@ -5,6 +5,9 @@ import { isRecord } from "./parse-values.ts";
 /** Entering a state with this tag publishes an event with the whole context. */
 export const PUBLISH_TAG = "publish";
 
+/** The last part of the type of the event that a saga publishes instead of `failed`, if it is undone after its completion. */
+export const UNDONE_ENDING = "undone";
+
 /** The fields of a saga's context that its end event carries, besides the results that it names. */
 export const END_EVENT_FIELDS = [
   "input",

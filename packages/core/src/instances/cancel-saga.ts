@@ -1,5 +1,6 @@
 import type { CompiledMachine } from "../charts/compile-chart.ts";
 import { transitionEventType } from "../charts/graph.ts";
+import { UNDONE_ENDING } from "../charts/publish-declaration.ts";
 import { CANCEL_EVENT, isCancelOrUndo, UNDO_EVENT } from "../envelope/event-names.ts";
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { valueAt } from "../kernel/json-pointer.ts";
@@ -10,7 +11,7 @@ import {
   type SagaModel,
   sagaOfMachine,
 } from "../sagas/saga-model.ts";
-import { SAGA_STATES, UNDONE_ENDING } from "../sagas/saga-names.ts";
+import { SAGA_STATES } from "../sagas/saga-names.ts";
 import {
   activeStageOf,
   hasAcceptedUndo,

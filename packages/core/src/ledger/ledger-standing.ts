@@ -1,3 +1,4 @@
+import type { InstanceKey } from "../ports/engine-store.ts";
 import type { Answer, LedgerEntry } from "../ports/ledger-entry.ts";
 
 /**
@@ -209,4 +210,13 @@ export function withLettersOfCauses(ledger: readonly LedgerEntry[]): readonly Le
     const child = { ...entry.child, ledger: below };
     return { ...entry, ...(deadLetterId && { deadLetterId }), child };
   });
+}
+
+/** The child sagas in a ledger, at any depth. */
+export function childKeysIn(ledger: readonly LedgerEntry[]): readonly InstanceKey[] {
+  return ledger.flatMap(({ child }) =>
+    child
+      ? [{ machineId: child.machineId, subject: child.subject }, ...childKeysIn(child.ledger)]
+      : [],
+  );
 }

@@ -19,8 +19,8 @@ export interface PlanningData extends Omit<LoadedWork, "isLeftOut"> {
   pastLetters(key: InstanceKey): readonly PastLetter[] | undefined;
   /** For such a saga: it and its ancestors, as they were before those reads. */
   line(key: InstanceKey): readonly ReadMember[] | undefined;
-  /** Loaded only for an instance that has received an undo. */
-  undo(key: InstanceKey): UndoFacts | undefined;
+  /** Loaded only for an instance that has received an undo. `verify` gives `accepted`, because it sends no other. */
+  undo(key: InstanceKey): UndoFacts | "accepted" | undefined;
 }
 
 export const NOTHING_LOADED: PlanningData = {

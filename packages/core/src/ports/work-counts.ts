@@ -1,4 +1,6 @@
 import type { JsonValue } from "../kernel/json.ts";
+import { SAGA_STATES } from "../sagas/saga-names.ts";
+import { isUndoneAfterCompletion } from "../sagas/saga-state.ts";
 import { runOf } from "./saga-snapshot.ts";
 import type { Settlement, StepCommit } from "./step-commit.ts";
 
@@ -6,6 +8,7 @@ import type { Settlement, StepCommit } from "./step-commit.ts";
  * The counters kept for each machine and relay, updated in the transaction that does the work:
  *
  * - `started`, and how instances ended: `completed`, `compensated`, `failed`, `cancelled`
+ * - `undone`: completed sagas whose undo has begun. They remain among the `completed`, and do not end a second time.
  * - `retriedRuns`: completed sagas in which a step was retried
  * - `steps` taken, `published` envelopes, `consumed` deliveries (whatever their outcome)
  * - `retried`: deliveries that were scheduled for another attempt
@@ -19,6 +22,7 @@ export const WORK_COUNTED = [
   "compensated",
   "failed",
   "cancelled",
+  "undone",
   "retriedRuns",
   "steps",
   "published",
@@ -60,7 +64,8 @@ export function countWork(commits: readonly StepCommit[]): ReadonlyMap<string, W
 
 function addCommit(counts: Record<WorkCounted, number>, commit: StepCommit): void {
   if (commit.instance?.expectedRevision === 0) counts.started += 1;
-  addEnd(counts, commit.instance);
+  if (isUndoneAfterCompletion(commit.instance?.snapshot)) addUndo(counts, commit);
+  else addEnd(counts, commit.instance);
   if (commit.history !== undefined) counts.steps += 1;
   if (commit.start !== undefined) counts.consumed += 1;
   counts.published += commit.events.length;
@@ -89,6 +94,16 @@ function addEnd(counts: Record<WorkCounted, number>, instance: StepCommit["insta
   const end = ENDS.find((phase) => phase === instance.phase);
   if (end !== undefined) counts[end] += 1;
   if (end === "completed" && wasRetried(instance.snapshot)) counts.retriedRuns += 1;
+}
+
+function addUndo(
+  counts: Record<WorkCounted, number>,
+  { previousSnapshot, history }: StepCommit,
+): void {
+  if (isUndoneAfterCompletion(previousSnapshot)) return;
+  counts.undone += 1;
+  // A saga completes and begins its undo in one step if it has overruled the cancellation.
+  if (history?.entered.includes(SAGA_STATES.completed)) counts.completed += 1;
 }
 
 /** Whether any step of a saga was retried. Its run records that for calls, and its context's counters for requests. */

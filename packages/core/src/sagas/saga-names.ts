@@ -10,9 +10,6 @@ export const SAGA_STATES = {
   compensationFailed: "compensationFailed",
 } as const;
 
-/** The last part of the type of the event that a saga publishes instead of `failed`, if it is undone after its completion. */
-export const UNDONE_ENDING = "undone";
-
 /** The type of the event that reports what became of a step. */
 export function stepEventType(saga: string, step: string, what: string): string {
   return `${saga}.${step}.${what}`;

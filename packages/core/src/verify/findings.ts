@@ -1,4 +1,5 @@
 import { INLINE } from "../charts/xstate/loaded-machine.ts";
+import { UNDO_EVENT } from "../envelope/event-names.ts";
 import { callLabel } from "./declarations.ts";
 import type { Model } from "./model.ts";
 import {
@@ -141,7 +142,7 @@ function stimulusText(model: Model, edge: Edge): string {
     case "start":
       return "the instance starts";
     case "cancel":
-      return "a cancellation arrives";
+      return stimulus.name === UNDO_EVENT ? "an undo arrives" : "a cancellation arrives";
     case "event": {
       const isUnused = transitions.length === 0 && letters.length === 0;
       return `event '${stimulus.name}' arrives${isUnused ? " and causes no transition" : ""}`;

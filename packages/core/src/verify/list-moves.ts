@@ -1,13 +1,16 @@
 import { isDeferred } from "../charts/deferrals.ts";
 import { matchesEvent } from "../charts/matches-event.ts";
-import { CANCEL_EVENT, START_EVENT } from "../envelope/event-names.ts";
+import { CANCEL_EVENT, START_EVENT, UNDO_EVENT } from "../envelope/event-names.ts";
 import { isCallback } from "../instances/actors/actor-call.ts";
 import { isCancelling } from "../instances/cancel-saga.ts";
 import { deferredEventsOf } from "../instances/deferred-events.ts";
+import { ledgerOf } from "../ledger/entries/ledger-of.ts";
 import { takesEvent } from "../planner/machines/machine-runtime.ts";
 import { findChild } from "../planner/saga/child-links.ts";
+import { decideUndo } from "../planner/saga/decide-undo.ts";
 import { itemGroupOf } from "../planner/saga/item-groups.ts";
 import { keyPolicyOf } from "../planner/saga/key-policy.ts";
+import type { InstanceRecord } from "../ports/records.ts";
 import { replyTypesOf, requestsOf } from "../sagas/chart-requests.ts";
 import type { Model } from "./model.ts";
 import type { CallResult } from "./report.ts";
@@ -23,7 +26,7 @@ export interface Alphabet {
 }
 
 /**
- * List the moves (call results, events, timers and cancellation) that can happen next, successes first.
+ * List the moves (call results, events, timers, cancellation and undo) that can happen next, successes first.
  *
  * @param isReduced - leave out moves that cannot lead to a new finding or a shorter path
  */
@@ -81,8 +84,22 @@ export function listMoves(
     ...(canCancel && !isRedundant(CANCEL_EVENT)
       ? [{ stimulus: { kind: "cancel" as const, name: CANCEL_EVENT } }]
       : []),
+    ...(canUndo(model, instance)
+      ? [{ stimulus: { kind: "cancel" as const, name: UNDO_EVENT } }]
+      : []),
   ];
   return isReduced ? moves.filter((move) => !abandonsSecondStep(model, world, move)) : moves;
+}
+
+/** Whether a completed saga would take an undo. While it runs, an undo is a cancellation. */
+function canUndo({ saga }: Model, instance: InstanceRecord): boolean {
+  if (saga === undefined || instance.phase !== "completed") return false;
+  const ledger = ledgerOf(saga, instance, { calls: [], letters: [] });
+  const family = { root: undefined, descendant: () => undefined };
+  return (
+    decideUndo({ instance, code: { saga, keys: {} }, ledger, finishedMsAgo: 0, ...family }).kind ===
+    "undo"
+  );
 }
 
 /**

@@ -72,7 +72,11 @@ function errorOf(Class: ErrorConstructor, facts: object): Error {
  */
 export function takeMove(model: Model, world: World, move: Move): readonly [Outcome, World][] {
   const work = workOf(model, move);
-  const loaded = { ...NOTHING_LOADED, instance: () => world.instance };
+  const loaded = {
+    ...NOTHING_LOADED,
+    instance: () => world.instance,
+    undo: () => "accepted" as const,
+  };
   return model.choices
     .branches(world.assumptions, () =>
       planWithItems(model, world, work, (one) => planWork(model.env, one, loaded)),

@@ -170,6 +170,9 @@ export function DiagnosisPanel(given: DiagnosisPanelProps) {
               </button>
             )}
             {background && <p className="text-12 text-ink-2 wrap-anywhere">{background}</p>}
+            {!isBrief && diagnosis.reversal && (
+              <p className="pb-1 text-12 text-ink-2 wrap-anywhere">{diagnosis.reversal.text}</p>
+            )}
             {hasEffects && !hasHeadings && (
               <p className="pb-1 text-12 text-ink-2 wrap-anywhere">
                 {hiddenMachines

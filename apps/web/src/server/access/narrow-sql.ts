@@ -96,6 +96,7 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   remembered_place: "true", // all rows, because the queries already filter by user
   saved_view: "NOT shared", // shared views are hidden, because they may name other machines
   worker: "true", // needed for the banner that warns that no worker is running; the workers page is still refused
+  oldest_release: "true", // the diagnosis offers an undo only after `migrate --require`
   call_permit: "machine_id = ANY($M)",
   service_limit: "machine_id = ANY($M)",
   service_gate: OWN_TARGETS,

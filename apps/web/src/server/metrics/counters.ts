@@ -27,6 +27,11 @@ export const COUNTERS: readonly CounterSpec[] = [
     ],
   },
   {
+    name: "sagascope_instances_undone_total",
+    help: "Completed sagas whose undo has begun; they do not count as finished a second time",
+    counts: [["undone", {}]],
+  },
+  {
     name: "sagascope_instances_retried_total",
     help: "Completed instances in which a step was retried",
     counts: [["retriedRuns", {}]],

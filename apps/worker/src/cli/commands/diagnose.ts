@@ -99,7 +99,13 @@ export function diagnosisText(diagnosis: Diagnosis): string {
   ]);
   const hasActions = shownCausesOf(diagnosis).some((cause) => ownActionsOf(cause).length > 0);
   const note = hasActions ? [`note: ${DRY_RUN_NOTE}`] : [];
-  return [...answerLines(diagnosis), ...commands, ...note].join("\n");
+  return [...answerLines(diagnosis), ...commands, ...note, ...reversalLines(diagnosis)].join("\n");
+}
+
+function reversalLines({ reversal }: Diagnosis): string[] {
+  if (reversal === undefined) return [];
+  const command = reversal.undo ? ` For a dry run: ${suggestionText(reversal.undo)}` : "";
+  return [`Nothing needs to be done. ${reversal.text}${command}`];
 }
 
 /** The lead comes first, and is printed once. In a numbered list of causes, it stays in its place. */

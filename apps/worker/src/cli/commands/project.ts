@@ -129,7 +129,7 @@ export const projectCheck = defineCommand({
     const stranded = unsafe.reduce((sum, { instances }) => sum + instances, 0);
     if (count === 0 && stranded > 0) {
       throw new CommandFailedError(
-        `this code could not safely finish compensating ${plural(stranded, "ended saga")}: first handle the dead letters and let any parent sagas finish, or list the old definition under 'previous'`,
+        `this code could not safely finish compensating ${plural(stranded, "ended saga")}: first handle the dead letters, let any parent sagas finish and let any undoWithinMs pass, or list the old definition under 'previous'`,
       );
     }
     if (count === 0 && atRisk > 0) {

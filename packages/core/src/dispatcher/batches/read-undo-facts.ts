@@ -1,7 +1,7 @@
+import { childKeysIn } from "../../ledger/ledger-standing.ts";
 import type { PlanEnvironment } from "../../planner/plan-environment.ts";
 import { type UndoFacts, undoMemberOf } from "../../planner/saga/decide-undo.ts";
-import { laneKey } from "../../planner/work/work.ts";
-import type { InstanceKey, LaneStore } from "../../ports/engine-store.ts";
+import type { LaneStore } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { FamilyMember, InstanceRecord } from "../../ports/records.ts";
 
@@ -23,27 +23,17 @@ export async function readUndoFacts(
   line: readonly FamilyMember[],
   ledger: readonly LedgerEntry[] = [],
 ): Promise<UndoFacts> {
-  const keys = [...new Map(childrenIn(ledger).map((key) => [laneKey(key), key])).values()];
+  const keys = childKeysIn(ledger);
   const loaded = keys.length === 0 ? undefined : await store.load(keys, []);
   await prepareCharts([...new Set(keys.flatMap((key) => loaded?.instance(key)?.chartId ?? []))]);
-  const memberOf = (one: InstanceRecord) =>
-    undoMemberOf(one, env.machines.version(one.machineId, one.chartId));
   return {
-    ...memberOf(instance),
+    ...undoMemberOf(env.machines, instance),
     ledger,
     finishedMsAgo: line.at(-1)?.finishedMsAgo ?? 0,
     root: line.length > 1 ? line[0] : undefined,
     descendant(key) {
       const child = loaded?.instance(key);
-      return child && memberOf(child);
+      return child && undoMemberOf(env.machines, child);
     },
   };
-}
-
-function childrenIn(ledger: readonly LedgerEntry[]): readonly InstanceKey[] {
-  return ledger.flatMap(({ child }) =>
-    child
-      ? [{ machineId: child.machineId, subject: child.subject }, ...childrenIn(child.ledger)]
-      : [],
-  );
 }

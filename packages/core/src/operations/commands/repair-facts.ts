@@ -1,7 +1,7 @@
 import type { Chart } from "../../charts/chart.ts";
 import type { LetterEvidence } from "../../dead-letters/evidence.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
-import type { MachineLookup } from "../../planner/machines/machine-runtime.ts";
+import type { MachineCatalog, MachineLookup } from "../../planner/machines/machine-runtime.ts";
 import { type UndoFacts, undoMemberOf } from "../../planner/saga/decide-undo.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { FamilyMember, LateReport, LetterRecord, PastCall } from "../../ports/records.ts";
@@ -63,17 +63,21 @@ export function keyOfOwner({ consumer: machineId, subject }: LetterRecord): Inst
 }
 
 /** The facts that decide an undo of the command's own instance; undefined if it does not exist. */
-export function undoFactsOf(facts: RepairFacts, key: InstanceKey): UndoFacts | undefined {
+export function undoFactsOf(
+  machines: MachineCatalog,
+  facts: RepairFacts,
+  key: InstanceKey,
+): UndoFacts | undefined {
   const own = facts.member(key);
   if (own?.instance === undefined) return undefined;
   return {
-    ...undoMemberOf(own.instance, own.lookup),
+    ...undoMemberOf(machines, own.instance),
     ledger: own.read?.ledger ?? [],
     finishedMsAgo: own.finishedMsAgo ?? 0,
     root: facts.members[0] === own ? undefined : facts.members[0],
     descendant(child) {
       const member = facts.member(child);
-      return member?.instance && undoMemberOf(member.instance, member.lookup);
+      return member?.instance && undoMemberOf(machines, member.instance);
     },
   };
 }

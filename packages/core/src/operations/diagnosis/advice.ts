@@ -32,6 +32,7 @@ export interface SuggestedAction {
     | "send-reply"
     | "abandon-pivot"
     | "compensate"
+    | "undo"
     | "restart"
     | "retry"
     /** Run the lookup of a pending call at once. */

@@ -41,6 +41,7 @@ const UNSHOWN = [
   "endReason",
   "ledger",
   "reading",
+  "undoReading",
   "lastLookups",
   "effects",
 ] as const;

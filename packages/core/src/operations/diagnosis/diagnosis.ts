@@ -7,6 +7,7 @@ import { withKeyAdvice } from "./key-advice.ts";
 import { leadOf } from "./lead-text.ts";
 import { offer } from "./offer.ts";
 import { isAt, type PathLevel } from "./place.ts";
+import { type Reversal, reversalOf } from "./reversal.ts";
 import { packageIn } from "./short-types.ts";
 import type { SubjectFacts } from "./subject-facts.ts";
 
@@ -76,6 +77,8 @@ export interface Diagnosis {
   readonly inEffectCount: number;
   /** The machines of the family's child sagas that the reader's role excludes. Their steps are not in `inEffect`. */
   readonly hiddenMachines?: readonly string[];
+  /** Set if the first cause is a saga that has completed. */
+  readonly reversal?: Reversal;
 }
 
 /** What a diagnosis says about the steps of a family. */
@@ -112,6 +115,8 @@ export function toDiagnosis(
   );
   const [first] = causes;
   const hidden = areChildrenIdle ? undefined : effects.hiddenMachines;
+  const isOver = first?.status === "finished" && first.links.length === 0;
+  const reversal = isOver && reversalOf(facts, facts.instances.find(isAt(first.at)));
   return {
     status: first?.status ?? "unknown",
     ...(first && { lead: leadOf(first, { now: facts.readAt }) }),
@@ -119,6 +124,7 @@ export function toDiagnosis(
     isAmbiguous: causes.length > 1,
     causes: causes.map((cause) => toCause(facts, cause)),
     ...effects,
+    ...(reversal && { reversal }),
   };
 }
 

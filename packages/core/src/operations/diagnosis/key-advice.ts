@@ -4,7 +4,7 @@ import { needsOperator } from "../../ledger/key-decision.ts";
 import { keyFactsOfCall } from "../../ledger/key-facts.ts";
 import { findKeyHistory, keyHistoryOf } from "../../ledger/key-history.ts";
 import type { PastCall } from "../../ports/records.ts";
-import type { DeclaredKeys, KeyFacts } from "../../projects/declared-keys.ts";
+import type { DeclaredKeys, KeyFacts, KeyFactsByCall } from "../../projects/declared-keys.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
 import { COMPENSATION_PREFIX } from "../../sagas/saga-names.ts";
 import { type Repairing, targetsOf } from "../commands/seen-facts.ts";
@@ -109,14 +109,26 @@ function isExpiredKey({ history, policy }: Key): boolean {
 }
 
 function policiesOf(
-  { machines }: SubjectFacts,
-  { machineId, chart, version }: InstanceFacts,
+  facts: SubjectFacts,
+  instance: InstanceFacts,
 ): (call: Parameters<typeof keyFactsOfCall>[2]) => KeyFacts {
+  const declared = declaredKeysFor(facts, instance);
+  return (call) => keyFactsOfCall(declared, sagaModelOf(instance.chart), call);
+}
+
+/** The key policies of the code that runs an instance. Without a version, they are those of the current code. */
+export function declaredKeysFor(
+  { machines }: SubjectFacts,
+  {
+    machineId,
+    chart,
+    version = "",
+  }: Pick<InstanceFacts, "machineId"> & Partial<Pick<InstanceFacts, "chart" | "version">>,
+): KeyFactsByCall {
   const machine = machines.find((one) => one.machineId === machineId);
   const { current = {}, previous = {} }: Partial<DeclaredKeys> = machine?.keys ?? {};
   const isKept = machine?.chart !== chart && Object.hasOwn(previous, version);
-  const declared = (isKept && previous[version]) || current;
-  return (call) => keyFactsOfCall(declared, sagaModelOf(chart), call);
+  return (isKept && previous[version]) || current;
 }
 
 /** The call that a resume or replay of the problem would make again. */

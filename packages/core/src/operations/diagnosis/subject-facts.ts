@@ -16,6 +16,7 @@ import type { RoundStanding } from "../../sagas/round-standing.ts";
 import type { Arrival, Consequences, Exchange } from "../story/story-members.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import type { Position } from "./place.ts";
+import type { UndoReading } from "./reversal.ts";
 import type { Comparison } from "./usually.ts";
 
 /** An instance, with the work that is stored for it. Error texts are masked. */
@@ -77,6 +78,8 @@ export interface InstanceFacts extends Position {
   readonly ledger?: readonly LedgerEntry[] | undefined;
   /** What `ledger` was derived from, for the checks that advice must pass. Not masked, and never shown. */
   readonly reading?: SagaLedger | undefined;
+  /** For a completed saga of the subject that has no parent. */
+  readonly undoReading?: UndoReading | undefined;
   /** Of its follow-ups, masked, by the key of their ledger entry. */
   readonly lastLookups?: ReadonlyMap<string, LastLookup | undefined> | undefined;
   /**

@@ -32,7 +32,7 @@ export function planUndo(situation: ActionContext<UndoAction>, facts: RepairFact
 
 function undoFindings(situation: ActionContext, facts: RepairFacts): readonly Finding[] {
   const { env, instance, lookup, read } = situation;
-  const ofUndo = undoFactsOf(facts, instance);
+  const ofUndo = undoFactsOf(env.machines, facts, instance);
   if (!read || !ofUndo) return [finding("Saga", "refusal", NOT_A_SAGA)];
   if (env.canKeepEvents?.() !== true) return [finding("Store", "refusal", UNDO_NEEDS_UPGRADE)];
   const decision = decideUndo(ofUndo);

@@ -218,7 +218,7 @@ export async function planStoredReplay(
   const { keys } = deps;
   const event = target.kind === "machine" ? target.event : undefined;
   const firstStart = await readFirstStart(deps.env, deps.lanes, { instance, decoded, event });
-  const undo = deps.facts && undoFactsOf(deps.facts, key);
+  const undo = deps.facts && undoFactsOf(deps.env.machines, deps.facts, key);
   const stored = {
     instance,
     receipt,

@@ -14,9 +14,14 @@ import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { InstanceRecord } from "../../ports/records.ts";
 import { type KeyFactsByCall, keyFactsByCallOf } from "../../projects/declared-keys.ts";
 import { DEFAULT_KEY_LIFETIME_MS } from "../../sagas/key-lifetime.ts";
-import { findStep, isIrreversible, type SagaModel } from "../../sagas/saga-model.ts";
+import {
+  findStep,
+  isIrreversible,
+  type SagaModel,
+  stepsThatMayRemain,
+} from "../../sagas/saga-model.ts";
 import { hasAcceptedCancellation, hasAcceptedUndo, isTerminated } from "../../sagas/saga-state.ts";
-import type { MachineLookup } from "../machines/machine-runtime.ts";
+import type { MachineCatalog } from "../machines/machine-runtime.ts";
 
 export const NOT_A_SAGA = "only a saga can be undone: cancel the instance, or send it an event";
 export const UNDO_NEEDS_UPGRADE =
@@ -25,8 +30,15 @@ export const UNDO_NEEDS_UPGRADE =
 /** A saga that an undo would compensate: the one that it names, or a descendant. */
 export interface UndoMember {
   readonly instance: Pick<InstanceRecord, "status" | "phase" | "states" | "snapshot">;
-  /** Its steps and key lifetimes, or why no code can run it. */
-  readonly code: { readonly saga: SagaModel; readonly keys: KeyFactsByCall } | string;
+  /** What its code declares, or why no code can run it. */
+  readonly code: SagaCode | string;
+}
+
+interface SagaCode {
+  readonly saga: SagaModel;
+  readonly keys: KeyFactsByCall;
+  /** The steps that need no compensation by the current version, unless the ledger already marks them. */
+  readonly mayRemain?: readonly string[];
 }
 
 /** Everything that {@link decideUndo} needs to know. */
@@ -47,17 +59,21 @@ interface UndoRefusal {
 }
 
 export type UndoDecision =
-  /** `leftMs` is what remains of a completed saga's window. */
-  | { readonly kind: "undo"; readonly leftMs: number }
+  | { readonly kind: "undo" }
   /** The saga has failed, was cancelled, or is being undone. */
   | { readonly kind: "unneeded" }
   | UndoRefusal;
 
 /** An instance with the code that this worker has for it. */
-export function undoMemberOf(instance: UndoMember["instance"], lookup: MachineLookup): UndoMember {
+export function undoMemberOf(machines: MachineCatalog, instance: InstanceRecord): UndoMember {
+  const lookup = machines.version(instance.machineId, instance.chartId);
   if (lookup.kind === "missing") return { instance, code: lookup.why };
   const { saga, definition } = lookup.runtime;
-  return { instance, code: saga ? { saga, keys: keyFactsByCallOf(definition) } : NOT_A_SAGA };
+  if (saga === undefined) return { instance, code: NOT_A_SAGA };
+  const current = machines.current(instance.machineId);
+  const mayRemain =
+    current.kind === "found" ? stepsThatMayRemain(current.runtime.compiled.chart) : [];
+  return { instance, code: { saga, keys: keyFactsByCallOf(definition), mayRemain } };
 }
 
 /** Decide an undo. The first rule that matches applies. */
@@ -72,8 +88,7 @@ export function decideUndo(facts: UndoFacts): UndoDecision {
   if (typeof found !== "number") return found;
   const declaredMs = typeof code === "string" ? undefined : code.saga.undoWithinMs;
   const windowMs = declaredMs ?? found;
-  if (instance.status === "active" || finishedMsAgo <= windowMs)
-    return { kind: "undo", leftMs: windowMs - finishedMsAgo };
+  if (instance.status === "active" || finishedMsAgo <= windowMs) return { kind: "undo" };
   const limit =
     declaredMs === undefined
       ? "a provider may have forgotten its idempotency keys; declare undoWithinMs to allow longer"
@@ -109,7 +124,7 @@ function findObstacle(
   const quote = (...steps: readonly string[]): string => `'${[...path, ...steps].join(" › ")}'`;
   const owner = path.length === 0 ? "the saga" : `the child saga of step ${quote()}`;
   if (typeof code === "string") return refusal("code", `the code of ${owner} is gone: ${code}`);
-  const { saga, keys } = code;
+  const { saga, keys, mayRemain = [] } = code;
   const { pivot } = saga;
   if (pivot && (progressOf(pivot, instance).isAtStep || hasPassedPivot(saga, instance.snapshot)))
     return refusal(
@@ -120,7 +135,7 @@ function findObstacle(
   for (const entry of ledger) {
     const step = findStep(saga, entry.step);
     if (!step || entry.isSuperseded || !(remainsInEffect(entry) || entry.isPending)) continue;
-    if (isIrreversible(step) && !entry.mayRemain)
+    if (isIrreversible(step) && !entry.mayRemain && !mayRemain.includes(step.name))
       return refusal(
         "step",
         `step ${quote(step.name)} has no compensation, so its effect would remain; if that is intended, declare compensate: false`,

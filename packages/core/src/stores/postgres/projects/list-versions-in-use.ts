@@ -1,4 +1,6 @@
 import type { VersionInUse } from "../../../operations/deploy/check-deploy.ts";
+import { parentOfRow } from "../instances/family-sql.ts";
+import { UNDO_WINDOWS } from "../instances/undo-window-sql.ts";
 import type { Sql } from "../sql.ts";
 import { CHART_COLUMNS, toChartRecord } from "./find-chart.ts";
 import { listChildCalls, withUndoableChildren } from "./undoable-children.ts";
@@ -15,6 +17,11 @@ const UNCOMPENSATED = `
   SELECT DISTINCT i.chart_id, i.subject FROM sagascope.dead_letter l JOIN sagascope.instance i USING (machine_id, subject)
   WHERE l.project = $1 AND l.resolved_at IS NULL AND i.status <> 'active'
     AND (l.reason = 'unknown_outcome' OR (l.source = 'state' AND i.states = '{compensationFailed}'))`;
+
+const UNDOABLE = `
+  SELECT i.chart_id, i.subject FROM (${UNDO_WINDOWS}) w
+  JOIN sagascope.instance i ON i.chart_id = w.chart_id AND i.finished_at > statement_timestamp() - w.duration
+  WHERE i.project = $1 AND i.phase = 'completed' AND ${parentOfRow("i")} IS NULL`;
 
 const ACTIVE_STATES = `
   ARRAY(SELECT DISTINCT unnest(states) FROM sagascope.instance WHERE chart_id = v.id AND status = 'active')`;
@@ -46,12 +53,15 @@ export async function listVersionsInUse(
   return rows.map(toChartRecord);
 }
 
-/** The project's chart versions whose code is still needed to finish compensating sagas that have ended, or to undo a child. */
+/**
+ * The project's chart versions whose code is still needed to finish compensating sagas that have ended, to undo a child, or to
+ * undo a saga within its declared `undoWithinMs`.
+ */
 export async function listVersionsToCompensate(
   sql: Sql,
   project: string,
 ): Promise<readonly VersionInUse[]> {
-  const text = versionsOf(withUndoableChildren(UNCOMPENSATED));
+  const text = versionsOf(withUndoableChildren(`${UNCOMPENSATED} UNION ${UNDOABLE}`));
   const calls = JSON.stringify(await listChildCalls(sql, project));
   const rows = await sql.query<VersionInUse>("list versions to compensate", text, [project, calls]);
   return rows.map(toChartRecord);

@@ -1,4 +1,5 @@
 import { descendantsOf, hasKey, parentOfRow, withAncestors } from "../instances/family-sql.ts";
+import { isInUndoWindow } from "../instances/undo-window-sql.ts";
 import { keepResultsOf } from "./history-results.ts";
 import type { RowPurge } from "./row-purge.ts";
 
@@ -25,7 +26,7 @@ const isRoot = (row: string): string =>
  * subject would take a remaining child for its own.
  */
 const isExpiredRoot = (row: string, before: string): string => `
-  ${hasExpired(row, before)} AND ${isRoot(row)}
+  ${hasExpired(row, before)} AND NOT ${isInUndoWindow(row)} AND ${isRoot(row)}
   AND NOT EXISTS (SELECT FROM (${descendantsOf(row)}) child WHERE (${hasExpired("child", before)}) IS NOT TRUE)`;
 const INSTANCE_IS_EXPIRED = isExpiredRoot("e", "$1");
 
@@ -53,6 +54,7 @@ const KEPT_REASON = `CASE
   ${Object.entries(openWorkOf("i"))
     .map(([reason, work]) => `WHEN EXISTS (${work} OFFSET 0) THEN '${reason}'`)
     .join(" ")}
+  WHEN EXISTS (SELECT FROM (${instanceAt("i")}) own WHERE ${isInUndoWindow("own")} OFFSET 0) THEN 'a possible undo'
   ELSE 'parent or child sagas' END`;
 
 /**

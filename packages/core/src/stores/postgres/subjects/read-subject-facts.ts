@@ -57,6 +57,7 @@ import type { Sql } from "../sql.ts";
 import { readChildren } from "./read-children.ts";
 import { withEndReasons } from "./read-end-reasons.ts";
 import { type FailedRow, readLetterOwners, withSagaFacts } from "./read-saga-facts.ts";
+import { readUndoReading } from "./read-undo-reading.ts";
 import { READ_SUBJECT } from "./subject-statement.ts";
 
 /** The most unused events that one diagnosis checks for being repeats. Each check costs two queries. */
@@ -92,6 +93,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
       | "isChild"
       | "ledger"
       | "reading"
+      | "undoReading"
       | "lastLookups"
       | "effects"
     >
@@ -267,7 +269,9 @@ export async function readSubjectFacts(
       (one) => one.isFollowing && isWithin(one.subject, instance.subject),
     );
     const shown = { letters: family, isOwn, isInvoked, isFollowing };
-    instances.push(await withSagaFacts(sql, shown, instance, failed, redaction));
+    const read = await withSagaFacts(sql, shown, instance, failed, redaction);
+    const undoReading = read.subject === subject ? await readUndoReading(sql, read) : undefined;
+    instances.push(undoReading ? { ...read, undoReading } : read);
   }
   // Only a ledger distinguishes a late payment from a repeat, for which the steps of a completed saga are not listed.
   const causes = leading.filter((letter) => roleOf({ ...facts, instances }, letter) === "lead");
