@@ -59,8 +59,8 @@ export async function openAgency(installation: Installation) {
       operate: (action: InstanceAction, dryRun = false) =>
         command({ kind: "instance", target: { machineId: id, subject: id }, action, dryRun }),
       letters: async () => (await openLetters()).map(({ reason }) => reason),
-      replay: async () =>
-        command({ kind: "replay", target: { letterId: (await openLetters())[0]?.id } }),
+      onLetter: async (kind: "replay" | "resolve") =>
+        command({ kind, target: { letterId: (await openLetters())[0]?.id } }),
       /** The last parts of the types of a machine's end events. */
       endings: async (machineId = id) =>
         (await backend.events()).flatMap(({ envelope }) => {

@@ -104,6 +104,25 @@ export function undoRulesContract(
     });
   });
 
+  it("does not report again an event that the saga left unused when it completed", async () => {
+    const { undoable } = createSuppliers();
+    const trip = await agency.book(
+      defineSaga("leftover")
+        .step("charge", undoable("charge"))
+        .sleep("nap", { durationMs: 1_000 })
+        .waitFor("approval", { event: "APPROVED" })
+        .machine(),
+    );
+    for (const by of ["Ada", "Bo"])
+      await agency.client.send(trip.id, trip.id, { type: "APPROVED", by }, { id: by });
+    await agency.pass();
+    await agency.pass(1_000);
+    expect([await trip.status(), await trip.letters()]).toEqual(["completed", ["unused_event"]]);
+    await trip.onLetter("resolve");
+    expect(await trip.undo()).toBe("taken");
+    expect([await trip.status(), await trip.letters()]).toEqual(["cancelled", []]);
+  });
+
   it("cancels a running saga, although a later step could not be undone", async () => {
     const { calls, undoable, invokeOf } = createSuppliers();
     const trip = await agency.book(
@@ -372,7 +391,7 @@ export function undoRulesContract(
     expect(await trip.undo({ waitMs: 0 })).toBe("pending");
     agency.world.hasOlderWorkers = false;
     expect([calls, await trip.letters()]).toEqual([["charge"], ["unknown_event"]]);
-    expect(await trip.replay()).toMatchObject({ refusals: [], outcome: "processed" });
+    expect(await trip.onLetter("replay")).toMatchObject({ refusals: [], outcome: "processed" });
     expect([calls, await trip.letters()]).toEqual([["charge", "undo charge"], []]);
   });
 

@@ -19,7 +19,7 @@ import {
   isStepState,
   isUndoneAfterCompletion,
 } from "../sagas/saga-state.ts";
-import { deferredEventsOf } from "./deferred-events.ts";
+import { deferredEventsOf, withDeferred } from "./deferred-events.ts";
 import { StepFailedError } from "./errors.ts";
 import type { MachineEvent } from "./machine-events.ts";
 import { joinSteps, type StepResult } from "./step-result.ts";
@@ -123,11 +123,12 @@ export function stepCancelling(
   // `decideUndo` has judged an undo by the ledger, which also knows what an operator has undone by hand.
   if (event.type === CANCEL_EVENT && whyTooLate(saga, snapshot, isUndo) !== undefined)
     return undefined;
+  const beginsUndo = isUndo && (snapshot as JsonObject).value === SAGA_STATES.completed;
+  const wasCompleted = beginsUndo || isUndoneAfterCompletion(snapshot);
+  // The events that a completed saga has left unused are dead letters already.
+  const kept = beginsUndo ? withDeferred({ snapshot }, []).snapshot : snapshot;
   const from =
-    isUndo || event.scope === "undo" ? { ...(snapshot as JsonObject), status: "active" } : snapshot;
-  const wasCompleted =
-    isUndoneAfterCompletion(snapshot) ||
-    (isUndo && (snapshot as JsonObject).value === SAGA_STATES.completed);
+    beginsUndo || event.scope === "undo" ? { ...(kept as JsonObject), status: "active" } : kept;
   const result = step(cancellingMachineOf(machine, saga, wasCompleted), from, request);
   if (wasCompleted) return withUndoneEnding(machine, result);
   if (saga.pivot && whyTooLate(saga, result.snapshot) !== undefined)
@@ -143,7 +144,9 @@ export function stepCancelling(
       payload: valueAt(snapshot, "/context/cancellation") as JsonValue,
     };
     const undone = isUndoDue && stepCancelling(machine, completion.snapshot, undo, step);
-    return undone ? joinSteps(completion, undone) : completion;
+    return undone
+      ? withDeferred(joinSteps(completion, undone), deferredEventsOf(completion.snapshot))
+      : completion;
   }
   // Add a suffix to the ids of transitions that the cancellation redirected, because in the stored chart the same ids
   // have different targets.

@@ -94,7 +94,7 @@ const STEP_RULES: Readonly<Record<Exclude<Checked, OfCompensation>, Rule<ModelSt
  */
 export function addedOptionsOf(stored: Chart, chart: Chart): readonly string[] {
   const saga = sagaModelOf(stored);
-  const { steps = [], compensations = [], publishResults } = sagaModelOf(chart) ?? {};
+  const { steps = [], compensations = [], publishResults, undoWithinMs } = sagaModelOf(chart) ?? {};
   const storedStep = (name: string) => saga && findStep(saga, name);
   const ofCompensations = compensations.flatMap((now) => {
     const step = storedStep(now.step);
@@ -123,6 +123,7 @@ export function addedOptionsOf(stored: Chart, chart: Chart): readonly string[] {
     ...ofSteps,
     ...(addsEvents ? ["'stepEvents'"] : []),
     ...(saga && was !== now ? [ofResults] : []),
+    ...(saga && saga.undoWithinMs !== undoWithinMs ? ["the change to 'undoWithinMs'"] : []),
   ];
 }
 
