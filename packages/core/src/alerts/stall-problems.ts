@@ -1,3 +1,4 @@
+import { packageIn, withoutPackage } from "../operations/diagnosis/short-types.ts";
 import { spanText } from "../operations/diagnosis/usually-text.ts";
 import { receiverText } from "../receivers/receiver-text.ts";
 import type { EngineFacts, ListedStall } from "./engine-facts.ts";
@@ -8,11 +9,13 @@ const HARM_OF_LEVEL = { new: undefined, warning: "delayed", page: "stalled" } as
 
 /** The stalls of observed orders. Their text names no order, because erasure cannot reach a sent notification. */
 export function stalledOrders({ stalls = [] }: EngineFacts): EngineProblem[] {
+  const typePackage = packageIn(stalls);
   return stalls.map((stall): EngineProblem => {
     const { key, level, count, ageMs, receiver, after } = stall;
+    const shown = withoutPackage(stall, typePackage);
     return {
       ...{ kind: "stalled-orders", key: `stall ${key}`, stall, count, ageMs },
-      ...{ label: headlineOf(stall), name: "", detail: evidenceOf(stall) },
+      ...{ label: headlineOf(shown), name: "", detail: evidenceOf(shown) },
       place: receiver
         ? `receiver ${receiver.name}`
         : `orders after ${[after.service, after.event].filter(Boolean).join(" › ")}`,

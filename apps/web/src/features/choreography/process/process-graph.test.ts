@@ -54,6 +54,14 @@ function draw(view: ProcessView, stall?: { after: string; next: string }) {
 }
 
 describe("the process", () => {
+  it("names its steps without the package that all share, and keeps their types", () => {
+    const steps = SHOP.steps.map((step) => ({ ...step, event: `com.shop.On${step.event}` }));
+    const graph = processGraphOf({ ...SHOP, steps }, undefined, []);
+    expect(graph.steps.map(({ name, event }) => [name, event])).toEqual(
+      TYPES.map((type) => [`On${type}`, `com.shop.On${type}`]),
+    );
+  });
+
   it("labels each common line with its orders, time and receiver", () => {
     expect(draw(SHOP).lines).toEqual([
       "paid to shipped, 990 orders, 2 s",

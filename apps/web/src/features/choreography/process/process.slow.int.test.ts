@@ -48,7 +48,7 @@ const RETRIES: readonly { keepsId?: true; source?: string; type?: string; header
 
 /**
  * As from Kafka's history: source by source, and with some messages retried. Real repeats and other steps have equal data,
- * and the last new type of some orders has the failure header of an earlier message.
+ * and some real steps have a failure header that their service has copied.
  */
 async function store(orders: readonly TrueOrder[]): Promise<void> {
   const recordOf = (
