@@ -24,6 +24,6 @@ test("the machine page lists the ways in which a saga can fail, and highlights t
   await expect(state("compensating.charge")).toHaveAttribute("data-mark", "visited");
   await expect(state("compensating.reserve")).toHaveAttribute("data-mark", "rest");
 
-  await chart.getByRole("button", { name: "Show heat map" }).click();
-  await expect(page.getByRole("region", { name: "Heat map" })).toBeVisible();
+  await chart.getByRole("button", { name: "Show figures" }).click();
+  await expect(page.getByRole("region", { name: "Diagram" })).toBeVisible();
 });

@@ -4,6 +4,9 @@ import {
   checkRelease,
   type DatabasePassword,
   FORMAT_RELEASE,
+  fromPg,
+  installReportView,
+  isReportViewOutdated,
   openPool,
   PREVIOUS_RELEASE,
   sqlStateOf,
@@ -166,6 +169,7 @@ async function applyAll(
   }
   await checkRelease(client);
   await raiseTo(PREVIOUS_RELEASE);
+  await updateReportView(client, files, options);
   if (applied[0] === files[0]?.name) {
     await raiseTo(FORMAT_RELEASE).catch((error: unknown) => {
       // An older worker may have started on the new database at the same time.
@@ -174,6 +178,21 @@ async function applyAll(
   }
   if (options.require !== undefined) await raiseTo(options.require);
   return applied;
+}
+
+/** The view of a newer release is left as it is, like its tables. */
+async function updateReportView(
+  client: pg.PoolClient,
+  files: readonly MigrationFile[],
+  options: MigrateOptions,
+): Promise<void> {
+  if (!(await isReportViewOutdated(fromPg(client)))) return;
+  await underLock(client, "the view instance_report", options, async () => {
+    if (unknownMigrationsOf(files, await listApplied(client)).length > 0) return;
+    const misowned = await listTransfers(client);
+    await installReportView(fromPg(client));
+    await transferCreated(client, misowned);
+  });
 }
 
 /** If a privilege was missing because of a membership or an owner, add the statements that correct it. */

@@ -21,6 +21,7 @@ export interface Transfer {
 const NAMES = [
   "_prisma_migrations",
   "audit_entry",
+  "instance_report",
   "oldest_release",
   // These functions are no longer in schema-description.json, but an older database's pending migrations replace or drop them.
   "expect",

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import pg from "pg";
 import { INSTALLATION_SETTING } from "../../packages/core/src/stores/postgres/instances/key-tags.ts";
+import { REPORT_VIEW_DIGEST } from "../../packages/core/src/stores/postgres/outcomes/report-view.ts";
 import { REFERENCES_SETTING } from "../../packages/core/src/stores/postgres/results/reference-switch.ts";
 import { writeSetting } from "../../packages/core/src/stores/postgres/settings.ts";
 import { fromPg } from "../../packages/core/src/stores/postgres/sql.ts";
@@ -48,7 +49,7 @@ export async function dropLeftovers(adminUrl: string): Promise<void> {
 }
 
 async function fingerprint(): Promise<string> {
-  const hash = createHash("sha256");
+  const hash = createHash("sha256").update(REPORT_VIEW_DIGEST);
   for (const { name, checksum } of await readMigrations(MIGRATIONS_DIR))
     hash.update(name + checksum);
   return hash.digest("hex").slice(0, 12);

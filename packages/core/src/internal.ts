@@ -363,6 +363,7 @@ export { findSchemaSetting } from "./stores/postgres/connections/schema-setting.
 export { type CountedSpan, readCounts, readTotals } from "./stores/postgres/counts/read-counts.ts";
 export { archiveLetters } from "./stores/postgres/dead-letters/archive-letters.ts";
 export {
+  CAUSE_TITLE,
   FAILURE_SCOPE,
   hasCause,
 } from "./stores/postgres/dead-letters/cause-sql.ts";
@@ -472,7 +473,7 @@ export {
   readEngineFacts,
 } from "./stores/postgres/incidents/read-engine-facts.ts";
 export { type Incidents, readIncidents } from "./stores/postgres/incidents/read-incidents.ts";
-export { readChartTraits } from "./stores/postgres/instances/chart-traits.ts";
+export { readChartTraits, readOutcomeTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
 export {
   BUDGET_START,
@@ -560,6 +561,10 @@ export { listRelays, type RelayView } from "./stores/postgres/outbox/list-relays
 export { listScheduled, type ScheduledEventView } from "./stores/postgres/outbox/list-scheduled.ts";
 export { type Backlog, measureBacklog } from "./stores/postgres/outbox/measure-backlog.ts";
 export { discoverOutboxTable } from "./stores/postgres/outbox/table/discover-table.ts";
+export { countOutcomes, type OutcomeCounts } from "./stores/postgres/outcomes/count-outcomes.ts";
+export { outcomeSql } from "./stores/postgres/outcomes/outcome-sql.ts";
+export { type InstanceOutcome, withOutcomes } from "./stores/postgres/outcomes/read-outcomes.ts";
+export { stepTraitsOf } from "./stores/postgres/outcomes/step-traits.ts";
 export { releaseTooOldOf, sqlStateOf } from "./stores/postgres/pg-errors.ts";
 export { readPipeTrend, type SampledBucket } from "./stores/postgres/pipes/read-pipe-trend.ts";
 export { recordPipes } from "./stores/postgres/pipes/record-pipes.ts";

@@ -46,7 +46,7 @@ describe("checkSchema", () => {
   });
 
   it.each<[string, string, string, string]>([
-    ["a table", "DROP TABLE sagascope.timer", "missing", "table timer"],
+    ["a table", "DROP TABLE sagascope.timer CASCADE", "missing", "table timer"],
     [
       "a column",
       "ALTER TABLE sagascope.topic DROP COLUMN created_at",

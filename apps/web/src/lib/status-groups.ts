@@ -1,23 +1,24 @@
-import type { FilterStatus } from "@sagascope/core/internal/status";
+import {
+  type FilterStatus,
+  OUTCOME_OF_STATUS,
+  type Outcome,
+} from "@sagascope/core/internal/status";
+
+type StatusGroup = "Running" | "Needs a person" | "Ended";
+
+const GROUPS: Readonly<Record<Outcome, StatusGroup>> = {
+  in_progress: "Running",
+  needs_person: "Needs a person",
+  completed: "Ended",
+  refused: "Ended",
+  cancelled: "Ended",
+};
 
 /** The group of each status. The status filter lists its options in this order, and search ranks results by group. */
-export const STATUS_GROUPS: Readonly<Record<FilterStatus, "Running" | "Needs a person" | "Ended">> =
-  {
-    active: "Running",
-    pending: "Running",
-    retrying: "Running",
-    compensating: "Running",
-    held: "Needs a person",
-    stuck: "Needs a person",
-    paused: "Needs a person",
-    outcome_unknown: "Needs a person",
-    needs_decision: "Needs a person",
-    failed: "Needs a person",
-    overdue: "Needs a person",
-    in_doubt: "Needs a person",
-    effect_remains: "Needs a person",
-    completed: "Ended",
-    compensated: "Ended",
-    cancelled: "Ended",
-    terminated: "Ended",
-  };
+export const STATUS_GROUPS = {
+  active: "Running",
+  pending: "Running",
+  ...Object.fromEntries(
+    Object.entries(OUTCOME_OF_STATUS).map(([status, outcome]) => [status, GROUPS[outcome]]),
+  ),
+} as Readonly<Record<FilterStatus, StatusGroup>>;

@@ -1,6 +1,7 @@
 // `@sagascope/core/internal/status`: the statuses that the console, the CLI and the metrics report. Browser-safe, not published.
 import { awaitedServiceText, type DetailedWait, waitOutlookText } from "./service-wait.ts";
 
+export { OUTCOME_OF_STATUS, OUTCOME_TEXTS, OUTCOMES, type Outcome } from "./outcomes.ts";
 export {
   awaitedServiceText,
   type DetailedWait,

@@ -68,6 +68,8 @@ export interface UpkeepStore {
   groupFailures(bytesMax?: number): Promise<boolean>;
   /** Update the index of the effects that rollbacks have left. @returns whether more sagas are ready */
   indexLeftEffects(bytesMax?: number): Promise<boolean>;
+  /** Count finished instances for the reports. @returns whether more instances are ready */
+  tallyOutcomes(): Promise<boolean>;
   /** Update the observed orders and the summaries of their steps. @returns whether more events are ready */
   indexOrders(): Promise<boolean>;
   /** End the operator commands that wait for a child saga which has stopped again. */

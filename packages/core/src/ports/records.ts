@@ -56,6 +56,8 @@ export interface DeliveryRecord {
   readonly dueInMs: number;
   /** The time from when the event was stored, or published if it was scheduled, to the read. An intake's backdating does not count. */
   readonly waitedMs?: number;
+  /** When the event was stored or, for a client's scheduled event, due. In milliseconds since 1970, by the database's clock. */
+  readonly acceptedAtMs?: number;
   /**
    * Whether a timer of the instance was already due when the delivery was stored, and so must fire first. Read the
    * delivery again afterwards.

@@ -240,6 +240,8 @@ export interface InstanceWrite {
   readonly states: readonly string[];
   readonly snapshot: JsonValue;
   readonly correlationId: string;
+  /** For a new instance whose start waited in the queue: the `acceptedAtMs` of that delivery. */
+  readonly acceptedAtMs?: number;
 }
 
 /** One committed step, as the timeline shows it. */

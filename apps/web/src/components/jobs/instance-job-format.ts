@@ -42,6 +42,7 @@ const FILTER_NAMES: Readonly<Record<string, string>> = {
   failure: "group of step failures",
   endedBy: "ended by",
   unknownAt: "with an unknown outcome of",
+  stoppedAt: "stopped at",
   retrying: "group of retries",
   lookups: "with failing lookups of",
   succeededIn: "would succeed in dry run",

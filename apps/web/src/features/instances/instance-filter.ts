@@ -1,4 +1,9 @@
-import { FILTER_STATUSES, SHOWN_STATUS_TEXTS } from "@sagascope/core/internal/status";
+import {
+  FILTER_STATUSES,
+  OUTCOME_TEXTS,
+  OUTCOMES,
+  SHOWN_STATUS_TEXTS,
+} from "@sagascope/core/internal/status";
 import { exactRangeOf, exactRangeWords } from "@/lib/time-range.ts";
 import type { UrlParams } from "@/lib/use-url-params.ts";
 import type { RouterInputs } from "@/trpc/react.tsx";
@@ -70,6 +75,11 @@ export const ATTENTIONS = [
   { value: "letters", label: "With dead letters" },
 ] as const satisfies Choice<NonNullable<InstanceFilter["attention"]>>;
 
+const OUTCOME_CHOICES = OUTCOMES.map((value) => ({ value, label: OUTCOME_TEXTS[value].label }));
+
+/** The filters that only the links of a machine's report set. */
+export const REPORT_PARAMS = ["outcome", "reached", "stoppedAt", "reason"] as const;
+
 /** The URL parameters that filter the list. */
 export const FILTER_PARAMS = [
   "q",
@@ -87,6 +97,7 @@ export const FILTER_PARAMS = [
   "ended",
   "endedBy",
   "unknownAt",
+  ...REPORT_PARAMS,
   "attention",
   "preview",
   "failure",
@@ -112,6 +123,10 @@ export function filterOf(url: Pick<UrlParams, "get">): InstanceFilter {
     ended: choiceOf(ENDED, url.get("ended")),
     endedBy: url.get("endedBy"),
     unknownAt: machine && url.get("unknownAt"),
+    outcome: choiceOf(OUTCOME_CHOICES, url.get("outcome")),
+    reached: url.get("reached"),
+    stoppedAt: url.get("stoppedAt"),
+    reason: url.get("reason"),
     attention: choiceOf(ATTENTIONS, url.get("attention")),
     preview: url.get("preview"),
     failure: url.get("failure"),
@@ -139,6 +154,9 @@ export function describeInstanceListFilter(filter: InstanceFilter): string {
     if (name === "failure") return ["one group of step failures"];
     if (name === "endedBy") return ["one failed compensation"];
     if (name === "unknownAt") return [`an unknown outcome of ${value}`];
+    if (name === "outcome") return `outcome ${labelsOf(OUTCOME_CHOICES, value)}`;
+    if (name === "stoppedAt") return [`stopped at ${value}`];
+    if (name === "reason") return ["one reason"];
     if (name === "retrying") return ["one group of retries"];
     if (name === "lookups") return ["one group of failing lookups"];
     if (name === "preview") return ["the saved deploy preview"];

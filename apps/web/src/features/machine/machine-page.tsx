@@ -22,27 +22,39 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Select } from "@/ui/field.tsx";
 import { Note } from "@/ui/note.tsx";
 import { PageTitle } from "@/ui/page-title.tsx";
+import { Segmented } from "@/ui/segmented.tsx";
 import { FindingsCard } from "./components/findings-card.tsx";
-import { StatesCard } from "./components/states-card.tsx";
+import { FunnelCard } from "./components/funnel-card.tsx";
+import { OutcomesCard } from "./components/outcomes-card.tsx";
+import { RangeFilter, rangeOf } from "./components/range-filter.tsx";
 import { VersionsCard } from "./components/versions-card.tsx";
+import { stateFunnelOf, stepFunnelOf } from "./funnel-marks.ts";
 import { findingKey, pathMarksOf } from "./path-marks.ts";
-import { heatMarksOf, type Machine, showsEnded, stateRowsOf } from "./state-rows.ts";
+import { hrefOfCount } from "./report.ts";
+import { heatMarksOf, type Machine, stateRowsOf } from "./state-rows.ts";
 import { fullestState, type RowFilter, stepHeatOf, stepRowsOf, withStops } from "./step-rows.ts";
 import { useVerification } from "./use-verification.ts";
 
 const COUNTS_MS = 2_000;
-const DURATIONS_MS = 10_000;
+const REPORT_MS = 10_000;
+
+const FIGURES = [
+  { value: "funnel", label: "Funnel" },
+  { value: "now", label: "Now" },
+] as const;
 
 const HEAT_LEGEND =
-  "Blue: instances in flight; the stronger the tint, the more. Grey: ended instances. Red: open dead letters. An occupied state shows the longest wait since an instance's last transition, an empty one the median of past stays.";
+  "Blue: instances in flight; the stronger the tint, the more. Red: open dead letters. An occupied state shows the longest wait since an instance's last transition.";
 const STEPS_LEGEND =
   "Blue: sagas at the step or undoing it. Red: failed compensations and open dead letters. A return arrow marks a step with a compensation.";
+const FUNNEL_LEGEND =
+  "How many of the period's instances got this far, and how many failed, were cancelled or wait for a person here.";
 const PATH_LEGEND =
   "A possible path, not a recorded instance. Red: a failed call, and the state in which the path ends.";
 
 /** The data passed to `renderChart`, which is a prop so that this feature does not import the chart-drawing feature. */
 export interface HeatMap extends Pick<DrawnChart, "graph" | "structureHash"> {
-  readonly marks: ReturnType<typeof heatMarksOf | typeof pathMarksOf>;
+  readonly marks: ReturnType<typeof heatMarksOf | typeof stateFunnelOf | typeof pathMarksOf>;
   readonly onSelect: (path: string) => void;
 }
 
@@ -51,7 +63,7 @@ interface MachinePageProps {
   readonly renderChart: (map: HeatMap) => ReactNode;
 }
 
-/** One machine: its chart as a live heat map, with figures per state and per version. */
+/** One machine: its report for a period, and where its instances are now. */
 export function MachinePage({ machineId, renderChart }: MachinePageProps) {
   const trpc = useTRPC();
   const url = useUrlParams();
@@ -73,6 +85,7 @@ export function MachinePage({ machineId, renderChart }: MachinePageProps) {
         mono
         actions={
           <>
+            <RangeFilter />
             <Select
               label="Version"
               value={version ?? ""}
@@ -141,44 +154,58 @@ function Figures(props: {
   const { machineId, isLowerBound, lettersWithoutInstance } = machine;
   const trpc = useTRPC();
   const router = useRouter();
-  const durations = useLiveQuery(
-    trpc.machines.durations.queryOptions({ machineId, version }),
-    { anyInstance: true },
-    { intervalMs: DURATIONS_MS },
-  );
-  const rows = useMemo(
-    () => stateRowsOf(chart.graph, machine.states, durations.data?.states ?? []),
-    [chart.graph, machine.states, durations.data],
-  );
   const url = useUrlParams();
+  const reportQuery = useLiveQuery(
+    trpc.machines.report.queryOptions({ machineId, version, ...rangeOf(url) }),
+    { anyInstance: true },
+    { intervalMs: REPORT_MS },
+  );
+  const report = reportQuery.isPlaceholderData ? undefined : reportQuery.data;
+  const scope = report && { report, machine: machineId, version };
+  const isFunnel = url.get("figures") !== "now";
+  const funnel = isFunnel ? report : undefined;
+  const rows = useMemo(
+    () => stateRowsOf(chart.graph, machine.states),
+    [chart.graph, machine.states],
+  );
   const verification = useVerification(machineId);
   const { data: answer } = verification.query;
   const drawn =
     answer?.status === "done" && answer.result.structureHash === chart.structureHash
       ? answer.result.findings.find((finding) => findingKey(finding) === url.get("finding"))
       : undefined;
-  const marks = useMemo(
-    () => (drawn ? pathMarksOf(chart.graph, drawn) : heatMarksOf(rows, isLowerBound)),
-    [drawn, chart.graph, rows, isLowerBound],
-  );
+  const saga = sagaModelOf(chart.chart);
+  // A failure path is a path through the statechart.
+  const showsSteps = saga !== undefined && !drawn && url.get("view") !== "statechart";
+  // A saga's report is by step, so its statechart always shows the present.
+  const hasFunnel = showsSteps || saga === undefined;
+  const stateFunnel = saga ? undefined : funnel;
+  const showsFunnel = hasFunnel && funnel !== undefined;
+  const marks = useMemo(() => {
+    if (drawn) return pathMarksOf(chart.graph, drawn);
+    return stateFunnel ? stateFunnelOf(chart.graph, stateFunnel) : heatMarksOf(rows, isLowerBound);
+  }, [drawn, stateFunnel, chart.graph, rows, isLowerBound]);
   const caption = useRef<HTMLParagraphElement>(null);
   const select = (finding: string | undefined) => {
     url.set({ finding });
     if (finding !== undefined) caption.current?.parentElement?.scrollIntoView({ block: "nearest" });
   };
-  const open = (state: string, filter?: RowFilter) => {
-    const row = rows.find(({ path }) => path === state);
-    const status = row && showsEnded(row) ? undefined : "active";
-    router.push(paths.instances({ machine: machineId, version, state, status, ...filter }));
+  const openNow = (filter: RowFilter) => {
+    const isFinal = chart.graph.states.some(
+      ({ path, kind }) => path === filter.state && kind === "final",
+    );
+    const status = isFinal ? undefined : "active";
+    router.push(paths.instances({ machine: machineId, version, status, ...filter }));
   };
-  const saga = sagaModelOf(chart.chart);
-  // A failure path is a path through the statechart.
-  const showsSteps = saga !== undefined && !drawn && url.get("view") !== "statechart";
+  const openState = (state: string) =>
+    scope && stateFunnel
+      ? router.push(hrefOfCount(scope, "current", { reached: state }))
+      : openNow({ state });
   const sagaRows = withStops(rows, machine.stops);
   const openStep = (name: string) => {
     const step = saga && findStep(saga, name);
-    const fullest = step && fullestState(step, sagaRows);
-    if (fullest) open(fullest.state, fullest);
+    if (scope && funnel) router.push(hrefOfCount(scope, "current", { reached: name }));
+    else if (step) openNow(fullestState(step, sagaRows));
   };
   const hidden = rows.filter(({ isDrawn, active }) => !isDrawn && active > 0);
   const counted =
@@ -199,15 +226,38 @@ function Figures(props: {
           These are not counted in any state or version.
         </Note>
       )}
-      <Card label={drawn ? "Failure path" : "Heat map"} className="flex flex-col overflow-hidden">
+      <QueryView
+        query={reportQuery}
+        what="the report"
+        consequence="Its instances keep running."
+        rows={6}
+      >
+        {(loaded) => (
+          <OutcomesCard
+            scope={{ report: loaded, machine: machineId, version }}
+            isSaga={saga !== undefined}
+          />
+        )}
+      </QueryView>
+      <Card label={drawn ? "Failure path" : "Diagram"} className="flex flex-col overflow-hidden">
         {drawn ? (
           <CardHeader title="Failure path" sub={drawn.message}>
             <Button size="sm" onClick={() => select(undefined)}>
-              Show heat map
+              Show figures
             </Button>
           </CardHeader>
         ) : (
-          <CardHeader title="Heat map" sub={`version ${chart.version}${counted}`}>
+          <CardHeader title="Diagram" sub={`version ${chart.version}${counted}`}>
+            {hasFunnel && (
+              <Segmented
+                label="Figures"
+                options={FIGURES}
+                value={isFunnel ? "funnel" : "now"}
+                onChange={(figures) =>
+                  url.set({ figures: figures === "now" ? figures : undefined }, "push")
+                }
+              />
+            )}
             {saga && (
               <ViewSwitch
                 value={showsSteps ? "steps" : "statechart"}
@@ -219,7 +269,7 @@ function Figures(props: {
         {showsSteps ? (
           <SagaDiagram
             steps={saga.steps}
-            marks={stepHeatOf(saga, sagaRows, isLowerBound)}
+            marks={funnel ? stepFunnelOf(saga, funnel) : stepHeatOf(saga, sagaRows, isLowerBound)}
             onSelect={openStep}
             className="py-3"
           />
@@ -228,34 +278,37 @@ function Figures(props: {
             graph: chart.graph,
             structureHash: chart.structureHash,
             marks,
-            onSelect: open,
+            onSelect: openState,
           })
         )}
         <p
           ref={caption}
           className="flex-none border-t border-line px-3.5 py-1.5 text-11 text-ink-2"
         >
-          {drawn ? PATH_LEGEND : showsSteps ? STEPS_LEGEND : HEAT_LEGEND} Select a{" "}
-          {showsSteps ? "step" : "state"} to list its instances.
+          {drawn
+            ? PATH_LEGEND
+            : showsFunnel
+              ? FUNNEL_LEGEND
+              : showsSteps
+                ? STEPS_LEGEND
+                : HEAT_LEGEND}{" "}
+          Select a {showsSteps ? "step" : "state"} to list its instances.
         </p>
       </Card>
+      <FunnelCard
+        machine={machine}
+        version={version}
+        scope={scope}
+        noun={saga ? "Step" : "State"}
+        rows={saga ? stepRowsOf(saga, sagaRows) : rows}
+      />
       <FindingsCard
         verification={verification}
         structureHash={chart.structureHash}
         selected={url.get("finding")}
         onSelect={select}
       />
-      <div className="grid grid-cols-1 items-start gap-3.5 huge:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
-        <StatesCard
-          machine={machine}
-          version={version}
-          noun={showsSteps ? "Step" : "State"}
-          rows={showsSteps ? stepRowsOf(saga, sagaRows) : rows}
-          sampled={durations.data?.instances}
-          hasFailed={durations.isError}
-        />
-        <VersionsCard machine={machine} />
-      </div>
+      <VersionsCard machine={machine} />
       <div id="services" className="grid flex-none scroll-mt-24 empty:hidden">
         <ServicesCard machineId={machineId} />
       </div>

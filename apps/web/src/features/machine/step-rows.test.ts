@@ -10,13 +10,13 @@ const { chart } = defineSaga("order")
   .step("ship", { invoke: "ship" })
   .machine();
 const saga = sagaModelOf(parseChart(chart)) as SagaModel;
-const row = (path: string, ended = 0, letters = 0) =>
-  ({ path, isDrawn: true, active: 0, ended, letters }) as StateRow;
+const row = (path: string, letters = 0) =>
+  ({ path, isDrawn: true, active: 0, letters }) as StateRow;
 
 it("counts failed compensations at their step, instead of at the saga's ending", () => {
   const path = "compensationFailed";
   const rows = withStops(
-    [row("steps.charge"), row("steps.ship"), row(path, 3, 2)],
+    [row("steps.charge"), row("steps.ship"), row(path, 2)],
     [
       {
         step: "charge",
@@ -33,7 +33,7 @@ it("counts failed compensations at their step, instead of at the saga's ending",
     ["charge, undo failed", 2],
     ["ship", 0],
   ]);
-  expect(stepHeatOf(saga, rows, { ended: false, letters: false }).get("charge")).toMatchObject({
+  expect(stepHeatOf(saga, rows, { letters: false }).get("charge")).toMatchObject({
     label: "3 not undone",
     counter: { label: "2" },
   });
@@ -51,7 +51,7 @@ it("filters the row of unknown outcomes by its step", () => {
     ended: 0,
     letters: 3,
   } as const;
-  expect(withStops([row("failed", 21, 3)], [stop]).map(filterOfRow)).toEqual([
+  expect(withStops([row("failed", 3)], [stop]).map(filterOfRow)).toEqual([
     { state: "failed" },
     { state: "failed", unknownAt: "charge" },
   ]);

@@ -25,16 +25,15 @@ const STOP_LABELS = {
 export function withStops(rows: readonly StateRow[], stops: Machine["stops"]): readonly StateRow[] {
   return rows.flatMap((row) => {
     const own = stops.filter(({ path }) => path === row.path);
-    const rest = (field: "ended" | "letters"): number =>
-      Math.max(0, row[field] - own.reduce((total, stop) => total + stop[field], 0));
+    const atSteps = own.reduce((total, { letters }) => total + letters, 0);
     const label = row.path === SAGA_STATES.compensationFailed ? "undo failed" : undefined;
     return [
-      { ...row, label, ended: rest("ended"), letters: rest("letters") },
+      { ...row, label, name: undefined, letters: Math.max(0, row.letters - atSteps) },
       ...own.map((stop) => ({
         ...row,
         stop,
         label: `${stop.step}, ${STOP_LABELS[stop.kind]}`,
-        ended: stop.ended,
+        name: undefined,
         letters: stop.letters,
       })),
     ];
@@ -52,21 +51,27 @@ function rowsOfStep(step: ModelStep, rows: readonly StateRow[]): readonly StateR
     [step.compensation?.state, `${step.name}, undoing`],
   ];
   const ofStates = labels.flatMap(([path, label]) =>
-    rows.filter((row) => row.path === path).map((row) => ({ ...row, label })),
+    rows
+      .filter((row) => row.path === path)
+      .map((row) => ({ ...row, label, name: path === step.state ? step.name : undefined })),
   );
   return [...ofStates, ...rows.filter(({ stop }) => stop?.step === step.name)];
 }
 
+function needingOperator({ stop, letters }: StateRow): number {
+  return (stop?.ended ?? 0) + letters;
+}
+
 /** A saga's table: its steps, its start and endings, and the states of other versions. Unused extra rows are omitted. */
 export function stepRowsOf({ steps }: SagaModel, rows: readonly StateRow[]): readonly StateRow[] {
-  const isUsed = ({ active, ended, letters }: StateRow): boolean => active + ended + letters > 0;
+  const isUsed = (row: StateRow): boolean => row.active + needingOperator(row) > 0;
   const isOutsideSteps = ({ path, isDrawn, isContainer, stop }: StateRow): boolean =>
     stop
       ? !steps.some(({ name }) => name === stop.step)
       : !isDrawn || (!isContainer && !path.includes("."));
   return [
     ...namedStepsOf({ steps }).flatMap((step) =>
-      rowsOfStep(step, rows).filter((row, at) => at === 0 || isUsed(row) || row.duration),
+      rowsOfStep(step, rows).filter((row, at) => at === 0 || isUsed(row)),
     ),
     ...rows.filter((row) => isOutsideSteps(row) && isUsed(row)),
   ];
@@ -81,8 +86,7 @@ export function filterOfRow({ path, stop }: StateRow): RowFilter {
 /** The state of a step that holds the most sagas in flight, or else the most that need an operator. */
 export function fullestState(step: ModelStep, rows: readonly StateRow[]): RowFilter {
   const [row] = rowsOfStep(step, rows).toSorted(
-    (one, other) =>
-      other.active - one.active || other.ended + other.letters - one.ended - one.letters,
+    (one, other) => other.active - one.active || needingOperator(other) - needingOperator(one),
   );
   return row ? filterOfRow(row) : { state: step.state };
 }
@@ -105,7 +109,7 @@ export function stepHeatOf(
         ...kindStyle(step),
         tone: "plain",
         ...(failed && {
-          label: `${formatCount(failed.ended)} not undone`,
+          label: `${formatCount(failed.stop?.ended ?? 0)} not undone`,
           tone: "red",
           compensationTone: "red",
           isProminent: true,

@@ -46,6 +46,9 @@ const ROWS_BY_TABLE: Readonly<Record<string, string>> = {
   saga_failure: "machine_id = ANY($M)",
   left_effect: "machine_id = ANY($M)",
   left_effect_change: "machine_id = ANY($M)",
+  outcome_tally: "machine_id = ANY($M)",
+  outcome_change: "machine_id = ANY($M)",
+  outcome_progress: "true", // names no machine
   searchable_field: "machine_id = ANY($M)",
   history: "machine_id = ANY($M)",
   effect: "machine_id = ANY($M)",

@@ -1,4 +1,5 @@
-import { shownFieldValue } from "@sagascope/core/internal";
+import { type InstanceOutcome, shownFieldValue, withOutcomes } from "@sagascope/core/internal";
+import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
 import { attentionKeys } from "../reads/attention/attention-keys.ts";
 import type { InstanceRow } from "../reads/instances/describe-instances.ts";
@@ -33,7 +34,7 @@ export async function isExportTruncated(
   return (await countKeys(prisma, await attentionKeys(prisma, attention))).more;
 }
 
-interface ExportedRow extends InstanceRow {
+interface ExportedRow extends InstanceRow, InstanceOutcome {
   /** The values of each searchable field, masked. */
   readonly fields: Readonly<Record<string, readonly string[]>>;
 }
@@ -60,12 +61,22 @@ const COLUMNS = {
   shown_status: ({ shownStatus }) => shownStatus,
 } as const satisfies Record<string, (row: ExportedRow) => CsvValue>;
 
+/** These follow the columns of the searchable fields, for the same reason. */
+const OUTCOME_COLUMNS = {
+  outcome: ({ outcome }) => outcome,
+  failed_step: ({ failedStep }) => failedStep ?? undefined,
+  reason: ({ reason }) => reason ?? undefined,
+  error: ({ error }) => error ?? undefined,
+  accepted_at: ({ acceptedAt }) => acceptedAt,
+  duration_ms: ({ durationMs }) => durationMs ?? undefined,
+} as const satisfies Record<string, (row: ExportedRow) => CsvValue>;
+
 /** Stream every instance that matches a filter, as chunks of a CSV or JSON file. */
 export async function* exportInstances(
   prisma: PrismaClient,
   { filter, order, format, pageRows = PAGE_ROWS }: InstanceExport,
 ): AsyncGenerator<string> {
-  const columns = { ...COLUMNS, ...(await fieldColumns(prisma, filter)) };
+  const columns = { ...COLUMNS, ...(await fieldColumns(prisma, filter)), ...OUTCOME_COLUMNS };
   yield* exportPages(format, columns, async (cursor?: InstanceCursor) => {
     const page = await listInstances(prisma, filter, {
       cursor,
@@ -74,7 +85,7 @@ export async function* exportInstances(
       counted: false,
     });
     const valuesOf = await readFieldValues(prisma, page.rows, VALUES_MAX);
-    const rows = page.rows.map((row) => ({
+    const rows = (await withOutcomes(fromPrisma(prisma), page.rows)).map((row) => ({
       ...row,
       fields: Object.fromEntries(valuesOf(row).map(({ field, values }) => [field, values])),
     }));

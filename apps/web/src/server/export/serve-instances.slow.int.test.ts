@@ -57,7 +57,7 @@ describe("the export of instances", () => {
        INSERT INTO sagascope.instance_field SELECT id, key, 's-1234', 'm', '=' || key, true FROM f, unnest('{a,b,c,d}'::text[]) key`,
     );
     expect(await (await download("format=csv&q=s-1234")).text()).toMatch(
-      /,shown_status,field\.sku\r\n.*,"'=a, =b, =c, =d"\r\n$/,
+      /,shown_status,field\.sku,outcome,failed_step,reason,error,accepted_at,duration_ms\r\n.*,"'=a, =b, =c, =d",in_progress,,,,[^,]+,\r\n$/,
     );
     expect(await (await download("format=json&q=s-1234")).json()).toMatchObject([
       { shownStatus: "active", fields: { sku: ["=a", "=b", "=c", "=d"] } },

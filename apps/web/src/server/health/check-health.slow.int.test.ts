@@ -67,7 +67,9 @@ describe("checkHealth", () => {
       status: "ok",
       schema: { differences: [{ kind: "extra", what: "column topic.notes" }] },
     });
-    await database.pool.query("DROP INDEX sagascope.timer_due_idx; DROP TABLE sagascope.worker");
+    await database.pool.query(
+      "DROP INDEX sagascope.timer_due_idx; DROP TABLE sagascope.worker CASCADE",
+    );
     expect(await checkHealth(sources(), TIMEOUT_MS)).toMatchObject({
       status: "unavailable",
       missing: "schema",

@@ -199,6 +199,7 @@ function planStep(
       parent: parentCommandOf(envelope, delivery.topic)?.parent,
       keyTag: work.keyTag,
       waitedMs,
+      acceptedAtMs: delivery.acceptedAtMs,
       priority:
         env.routePriority?.(delivery.sink, delivery.topic, envelope.type) ??
         asPriority(envelope.extensions[PRIORITY_EXTENSION]),

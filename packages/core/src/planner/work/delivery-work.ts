@@ -39,6 +39,7 @@ export interface DeliveryWork {
     | "attempts"
     | "errors"
     | "waitedMs"
+    | "acceptedAtMs"
   >;
   readonly instance: InstanceRecord | undefined;
   readonly receipt: StoredReceipt | undefined;

@@ -89,6 +89,7 @@ function tasksOf(options: UpkeepOptions, signal: AbortSignal): readonly UpkeepTa
       () => store.judgeStalls(),
       "stalled orders could not be judged",
     ],
+    [TALLY_MS, () => store.tallyOutcomes(), "outcomes could not be tallied"],
     [BLOCKED_MS, () => store.endBlockedCommands(), "blocked commands could not be ended"],
     [upkeepMs, () => purgeExpired(retention, logger, signal), "retention failed"],
   ];

@@ -76,6 +76,7 @@ function memoryUpkeepStore(db: MemoryDatabase, { project }: MemoryWorker): Upkee
     indexFields: async () => false,
     groupFailures: async () => false,
     indexLeftEffects: async () => false,
+    tallyOutcomes: async () => false,
     indexOrders: async () => false,
     judgeStalls: async () => undefined,
     recordSize: async () => undefined,

@@ -9,6 +9,7 @@ export type { DatabasePassword } from "../../ports/database-password.ts";
 export { ConfiguredClient } from "./connections/configured-client.ts";
 export { openPool } from "./connections/open-pool.ts";
 export { checkRelease } from "./connections/release-check.ts";
+export { installReportView, isReportViewOutdated } from "./outcomes/report-view.ts";
 export { sqlStateOf } from "./pg-errors.ts";
 export { fromPg } from "./sql.ts";
 export { listWorkerReleases } from "./workers/list-worker-releases.ts";

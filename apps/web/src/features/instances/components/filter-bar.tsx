@@ -20,6 +20,7 @@ import {
   isNarrowed,
   orderOf,
   PHASES,
+  REPORT_PARAMS,
   STATUSES,
 } from "../instance-filter.ts";
 import { countOf, FacetSelect } from "./facet-select.tsx";
@@ -206,6 +207,17 @@ export function FilterBar(props: {
           {filter.retrying ? "retries" : filter.lookups ? "failing lookups" : "step failures"}
         </Button>
       )}
+      {REPORT_PARAMS.filter((name) => filter[name]).map((name) => (
+        <Button
+          key={name}
+          size="sm"
+          after="x"
+          title="Remove this filter"
+          onClick={() => change({ [name]: undefined })}
+        >
+          {describeInstanceListFilter({ [name]: filter[name] })}
+        </Button>
+      ))}
       {isNarrowed(filter) && (
         <Button kind="ghost" size="sm" onClick={onClear}>
           Clear filters

@@ -10,15 +10,14 @@ export function CountHeads() {
   return (
     <>
       <Th end>In flight</Th>
-      <Th end>Ended</Th>
       <Th end>Dead letters</Th>
     </>
   );
 }
 
-/** Active instances, finished instances and open dead letters, each linked to its instances. */
+/** Active instances and open dead letters, each linked to its instances. */
 export function CountCells(props: {
-  readonly counts: Pick<StateRow, "active" | "ended" | "letters">;
+  readonly counts: Pick<StateRow, "active" | "letters">;
   readonly atLeast: Machine["isLowerBound"];
   /** The instance list's filter for this row. */
   readonly filter: Readonly<Record<string, string | undefined>>;
@@ -26,14 +25,6 @@ export function CountCells(props: {
   const { counts, atLeast, filter } = props;
   const cells = [
     { name: "active", count: counts.active, isBound: false, query: { status: "active" } },
-    // Finished instances are done or cancelled, and the list cannot filter by both statuses. So link this count only if
-    // there are no active instances to exclude.
-    {
-      name: "ended",
-      count: counts.ended,
-      isBound: atLeast.ended,
-      query: counts.active === 0 ? {} : undefined,
-    },
     {
       name: "letters",
       count: counts.letters,
@@ -47,7 +38,7 @@ export function CountCells(props: {
       end
       className={cx(count === 0 ? "text-ink-3" : name === "letters" && "font-strong text-red")}
     >
-      {count > 0 && query ? (
+      {count > 0 ? (
         <Link
           href={paths.instances({ ...filter, ...query })}
           className="underline decoration-line-control underline-offset-2"

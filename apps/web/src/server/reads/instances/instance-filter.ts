@@ -1,5 +1,12 @@
 import { FAILURE_SCOPE, hasCause, isInLife, STORED_AS } from "@sagascope/core/internal";
-import { FILTER_STATUSES } from "@sagascope/core/internal/status";
+import {
+  FILTER_STATUSES,
+  OUTCOME_OF_STATUS,
+  OUTCOMES,
+  type Outcome,
+  SHOWN_STATUSES,
+  type ShownStatus,
+} from "@sagascope/core/internal/status";
 import { Prisma } from "@sagascope/database";
 import { z } from "zod";
 import { instantSchema } from "../instant-schema.ts";
@@ -53,6 +60,14 @@ export const instanceFilterSchema = z.object({
   endedBy: z.string().max(10_000).optional(),
   /** A step of that machine for which the saga has ended with an open unknown outcome. */
   unknownAt: z.string().max(200).optional(),
+  /** This filter and the next three select the instances behind a count in a machine's report. */
+  outcome: z.enum(OUTCOMES).optional(),
+  /** A saga's step, or a chart's state, that the instance got to. */
+  reached: z.string().max(1_000).optional(),
+  /** The step or state at which the instance failed, was cancelled or waits for a person. */
+  stoppedAt: z.string().max(1_000).optional(),
+  /** The key of a reason for stopping. */
+  reason: z.string().max(1_024).optional(),
   attention: z.enum(["stuck", "overdue", "letters"]).optional(),
   /** Search text that matches the beginning of a subject, or the number or whole words at its end. */
   q: z.string().trim().max(1_024).optional(),
@@ -121,6 +136,10 @@ export function isConditional({
   ended,
   endedBy,
   unknownAt,
+  outcome,
+  reached,
+  stoppedAt,
+  reason,
   state,
   q,
   value,
@@ -137,6 +156,10 @@ export function isConditional({
         before ||
         endedBy ||
         unknownAt ||
+        outcome ||
+        reached ||
+        stoppedAt ||
+        reason ||
         state ||
         q ||
         value ||
@@ -193,6 +216,10 @@ export function endedCondition(ended: NonNullable<InstanceFilter["ended"]>): Pri
   return Prisma.sql`i.finished_at >= ${since}::timestamptz`;
 }
 
+export function statusesOfOutcome(outcome: Outcome): ShownStatus[] {
+  return SHOWN_STATUSES.filter((status) => OUTCOME_OF_STATUS[status] === outcome);
+}
+
 /** A filter's machine, version, status and phase: the leading columns of `instance_list_idx`. */
 export interface Place {
   readonly chartIds: readonly number[];
@@ -202,8 +229,11 @@ export interface Place {
 
 /** The filter's `Place`; `undefined` if it restricts none of those columns. */
 export function placeOf(filter: InstanceFilter, charts: readonly ChartName[]): Place | undefined {
-  const { machine, version, status, phase, is } = filter;
+  const { machine, version, status, phase, is, outcome, stoppedAt } = filter;
   if (machine === undefined && version === undefined && !status && !phase && !is) return undefined;
+  const phasesOfOutcome =
+    outcome &&
+    statusesOfOutcome(outcome).flatMap((one): readonly string[] => STORED_AS[one].phases);
   const stored: Omit<Place, "chartIds"> = is
     ? STORED_AS[is]
     : { statuses: STATUSES, phases: PHASES };
@@ -213,6 +243,9 @@ export function placeOf(filter: InstanceFilter, charts: readonly ChartName[]): P
       .filter((chart) => version === undefined || chart.version === version)
       .map(({ chartId }) => chartId),
     statuses: stored.statuses.filter((each) => !status || each === status),
-    phases: stored.phases.filter((each) => !phase || each === phase),
+    phases: stored.phases
+      .filter((each) => !phase || each === phase)
+      .filter((each) => phasesOfOutcome?.includes(each) ?? true)
+      .filter((each) => !stoppedAt || each !== "completed"),
   };
 }

@@ -32,6 +32,7 @@ import {
   previewKeys,
 } from "./instance-filter.ts";
 import { type InstanceSource, isAmong, keysQuery } from "./matching-instances.ts";
+import { readOutcomeConditions } from "./outcome-condition.ts";
 import { isTopmost, readRootCondition } from "./root-condition.ts";
 import { fieldKeys } from "./searchable-fields.ts";
 import { type ListStatuses, readListStatuses, withTraits } from "./status-sql.ts";
@@ -89,6 +90,7 @@ export async function chooseSource(
     [
       conditionOf(filter, patterns, states),
       ...(filter.unknownAt ? [await unknownOutcomeCondition(prisma, filter, charts)] : []),
+      ...(await readOutcomeConditions(prisma, { ...filter, machine }, statuses ?? known.statuses)),
       ...(isRoot ? [isRoot] : []),
       ...(await pendingConditions(prisma, filter, charts)),
     ],

@@ -36,7 +36,7 @@ export interface Wanted {
 const FIRST_MAX = 10_000;
 
 /** The columns that subqueries select: everything except the snapshot. */
-const NARROW = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.correlation_id, i.started_at,
+const NARROW = Prisma.sql`i.machine_id, i.subject, i.project, i.chart_id, i.revision, i.status, i.phase, i.states, i.correlation_id, i.accepted_at, i.started_at,
   i.updated_at, i.finished_at, i.resumed_at`;
 
 /**

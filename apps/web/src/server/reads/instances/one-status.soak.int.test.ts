@@ -336,7 +336,8 @@ describe("the status of an instance", () => {
       .trim()
       .split(/\r?\n/)
       .map((line) => line.split(","));
-    expect(Object.fromEntries(lines.map((cells) => [cells[0], cells.at(-1)]))).toEqual({
+    const column = lines[0]?.indexOf("shown_status") ?? 0;
+    expect(Object.fromEntries(lines.map((cells) => [cells[0], cells[column]]))).toEqual({
       ...EXPECTED,
       subject: "shown_status",
     });

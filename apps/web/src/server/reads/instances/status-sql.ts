@@ -47,7 +47,7 @@ export async function withTraits(
 }
 
 /** Binds each JSON text wherever the SQL uses it. */
-function withJson(sqlOf: (...json: string[]) => string, ...json: string[]): Prisma.Sql {
+export function withJson(sqlOf: (...json: string[]) => string, ...json: string[]): Prisma.Sql {
   const parts = sqlOf(...json.map((_, at) => `<json${at}>::jsonb`)).split(/<json(\d)>/);
   const values = parts.filter((_, at) => at % 2 === 1).map((at) => json[Number(at)]);
   return Prisma.sql(

@@ -100,7 +100,9 @@ it("shows Effect remains in the client, lists, exports and the diagnosis, also f
   });
   let csv = "";
   for await (const chunk of chunks) csv += chunk;
-  expect(csv).toMatch(/correlation_id,shown_status\s+parent,.*,effect_remains\s+$/s);
+  expect(csv).toMatch(
+    /correlation_id,shown_status,outcome,\S+\s+parent,.*,effect_remains,needs_person,.*\s+$/,
+  );
   expect(JSON.stringify(await api().subjects.diagnosis({ subject: "refused" }))).toContain(
     '"overall":{"shownStatus":"effect_remains"}',
   );

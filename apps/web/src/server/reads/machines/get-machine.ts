@@ -1,20 +1,16 @@
 import type { PrismaClient } from "@sagascope/database";
-import { PHASES } from "../instances/instance-filter.ts";
 import { listStepStops, type StepStop } from "./list-step-stops.ts";
 import { withParents } from "./state-paths.ts";
 
-/** The most finished instances counted per version, status and phase. Active instances are counted without a limit. */
-const ENDED_MAX = 10_000;
 const LETTERS_MAX = 10_000;
 
-/** The numbers of instances and open dead letters in one state or version. */
+/** The numbers of active instances and open dead letters in one state or version. */
 export interface MachineCounts {
   readonly active: number;
-  readonly ended: number;
   readonly letters: number;
 }
 
-/** The distribution of a machine's instances over versions and states. */
+/** The distribution of a machine's active instances and open dead letters over versions and states. */
 export interface MachineView {
   readonly machineId: string;
   /** The chart to draw: the selected version's, or the current one. Undefined if there is no such version. */
@@ -40,7 +36,7 @@ export interface MachineView {
    */
   readonly lettersWithoutInstance: number;
   /** Whether counting stopped at a limit, so that the counts are lower bounds. */
-  readonly isLowerBound: { readonly ended: boolean; readonly letters: boolean };
+  readonly isLowerBound: { readonly letters: boolean };
 }
 
 interface Group {
@@ -49,7 +45,7 @@ interface Group {
   readonly count: number;
 }
 
-/** Count a machine's instances and open dead letters by state and by version. */
+/** Count a machine's active instances and open dead letters by state and by version. */
 export async function getMachine(
   prisma: PrismaClient,
   machineId: string,
@@ -66,20 +62,18 @@ export async function getMachine(
   if (machine === null) return null;
   const idsOf = (name: string | undefined) =>
     charts.filter((chart) => name === undefined || chart.version === name).map(({ id }) => id);
-  const [active, ended, letters, stops] = await Promise.all([
+  const [active, letters, stops] = await Promise.all([
     groupActive(prisma, machineId),
-    groupEnded(prisma, idsOf(undefined)),
     groupLetters(prisma, machineId),
     listStepStops(prisma, machineId, idsOf(version)),
   ]);
   const counts = (isMeant: (group: Group) => boolean): MachineCounts => ({
     active: sum(active.filter(isMeant)),
-    ended: sum(ended.filter(isMeant)),
     letters: sum(letters.filter(isMeant)),
   });
   const selected = idsOf(version);
   const pathsOf = new Map(
-    [...active, ...ended, ...letters]
+    [...active, ...letters]
       .filter(({ chartId }) => selected.includes(chartId ?? 0))
       .map((group): [Group, Set<string>] => [group, withParents(group.states ?? [])]),
   );
@@ -102,7 +96,7 @@ export async function getMachine(
     })),
     stops,
     lettersWithoutInstance: sum(letters.filter(({ chartId }) => chartId === null)),
-    isLowerBound: { ended: ended.some(({ isCut }) => isCut), letters: sum(letters) >= LETTERS_MAX },
+    isLowerBound: { letters: sum(letters) >= LETTERS_MAX },
   };
 }
 
@@ -121,24 +115,6 @@ function groupActive(prisma: PrismaClient, machineId: string) {
     SELECT chart_id AS "chartId", states, count(*)::int AS count,
       (extract(epoch FROM clock_timestamp() - min(updated_at)) * 1000)::float8 AS "waitMs"
     FROM sagascope.instance WHERE machine_id = ${machineId} AND status = 'active' GROUP BY 1, 2`;
-}
-
-/**
- * Count finished instances by chart and states. Each combination of version, status and phase is read as one range of
- * `instance_list_idx`.
- */
-function groupEnded(prisma: PrismaClient, chartIds: readonly number[]) {
-  return prisma.$queryRaw<(Group & { isCut: boolean })[]>`
-    SELECT c.id AS "chartId", g.states, g.count, g."isCut"
-    FROM unnest(${[...chartIds]}::int[]) AS c (id)
-    CROSS JOIN unnest(ARRAY['done', 'cancelled']) AS s (status)
-    CROSS JOIN unnest(${[...PHASES]}::text[]) AS p (phase)
-    CROSS JOIN LATERAL (
-      SELECT states, count(*)::int AS count, sum(count(*)) OVER () >= ${ENDED_MAX} AS "isCut" FROM (
-        SELECT i.states FROM sagascope.instance i
-        WHERE i.chart_id = c.id AND i.status = s.status AND i.phase = p.phase
-        ORDER BY i.started_at DESC LIMIT ${ENDED_MAX}) newest
-      GROUP BY states) g`;
 }
 
 function groupLetters(prisma: PrismaClient, machineId: string) {

@@ -9,12 +9,22 @@ export interface SampledStep {
   readonly entered: readonly string[];
 }
 
-/** How long instances stayed in a state before they left it. */
-export interface StateDuration {
-  readonly path: string;
-  readonly stays: number;
+export interface Percentiles {
   readonly medianMs: number;
   readonly p95Ms: number;
+}
+
+/** How long instances stayed in a state before they left it. */
+export interface StateDuration extends Percentiles {
+  readonly path: string;
+  readonly stays: number;
+}
+
+/** By nearest rank; undefined if there are no durations. */
+export function percentilesOf(durations: readonly number[]): Percentiles | undefined {
+  const sorted = durations.toSorted((a, b) => a - b);
+  const rank = (share: number) => sorted[Math.ceil(share * sorted.length) - 1] ?? 0;
+  return sorted.length === 0 ? undefined : { medianMs: rank(0.5), p95Ms: rank(0.95) };
 }
 
 /**
@@ -53,9 +63,8 @@ export function summariseStays(
       if (step.entered.includes(path) || !wasActive.has(path)) open.set(path, step);
     }
   }
-  return [...durations].map(([path, each]) => {
-    const sorted = each.toSorted((a, b) => a - b);
-    const rank = (share: number) => sorted[Math.ceil(share * sorted.length) - 1] ?? 0;
-    return { path, stays: sorted.length, medianMs: rank(0.5), p95Ms: rank(0.95) };
+  return [...durations].flatMap(([path, each]) => {
+    const percentiles = percentilesOf(each);
+    return percentiles ? { path, stays: each.length, ...percentiles } : [];
   });
 }

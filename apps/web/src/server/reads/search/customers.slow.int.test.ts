@@ -157,8 +157,9 @@ describe("a customer's orders", () => {
       .trimEnd()
       .split("\r\n");
     expect(header).toMatch(
-      /,shown_status,field.contact,field.customer,field.note,field.recipient,field.street$/,
+      /,shown_status,field.contact,field.customer,field.note,field.recipient,field.street,outcome,/,
     );
+    const firstField = header?.split(",").indexOf("field.contact") ?? 0;
     for (const {
       subject,
       place,
@@ -171,7 +172,10 @@ describe("a customer's orders", () => {
         kiosk: ",,,,",
       };
       if (place === "desk") expect(cells).toBeUndefined();
-      else expect(cells?.slice(-5).join()).toBe(ofPlace[place === "saga" ? "order" : place]);
+      else
+        expect(cells?.slice(firstField, firstField + 5).join()).toBe(
+          ofPlace[place === "saga" ? "order" : place],
+        );
     }
     const offered = await api.choreography.inProgress();
     expect(offered).toHaveLength(5);

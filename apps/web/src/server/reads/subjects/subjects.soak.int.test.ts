@@ -101,21 +101,17 @@ describe("a subject that is stuck in a running engine", () => {
     const order = await viewer().machines.get({ machineId: "order" });
     const longestWaitMs = expect.any(Number);
     expect(order?.states.toSorted((a, b) => a.path.localeCompare(b.path))).toEqual([
-      { path: "open", active: 1, ended: 0, letters: 0, longestWaitMs },
-      { path: "open.paying", active: 1, ended: 0, letters: 0, longestWaitMs },
-      { path: "paid", active: 0, ended: 1, letters: 0 },
+      { path: "open", active: 1, letters: 0, longestWaitMs },
+      { path: "open.paying", active: 1, letters: 0, longestWaitMs },
     ]);
     const payment = await viewer().machines.get({ machineId: "payment", version: "1" });
     expect(payment?.states).toContainEqual({
       path: "capturing",
       active: 1,
-      ended: 0,
       letters: 1,
       longestWaitMs,
     });
-    expect(payment?.versions).toEqual([
-      { version: "1", isCurrent: true, active: 1, ended: 1, letters: 1 },
-    ]);
+    expect(payment?.versions).toEqual([{ version: "1", isCurrent: true, active: 1, letters: 1 }]);
     expect(await viewer().machines.get({ machineId: "order", version: "9" })).toMatchObject({
       chartId: undefined,
       states: [],
@@ -128,8 +124,10 @@ describe("a subject that is stuck in a running engine", () => {
       count: 1,
       atLeast: false,
     });
-    const { instances, states } = await viewer().machines.durations({ machineId: "order" });
-    expect([instances, states.map(({ path, stays }) => [path, stays])]).toEqual([
+    const report = await viewer().machines.report({ machineId: "order" });
+    expect(report.steps.find(({ name }) => name === "paid")?.reached.current).toBe(1);
+    const { sampled, steps } = report.durations.current;
+    expect([sampled, steps.map(({ path, stays }) => [path, stays])]).toEqual([
       2,
       [
         ["open", 1],

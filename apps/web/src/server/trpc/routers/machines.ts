@@ -2,8 +2,9 @@ import { findVerification, requestVerification } from "@sagascope/core/internal"
 import { fromPg } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { getMachine } from "../../reads/machines/get-machine.ts";
+import { getReport } from "../../reads/machines/get-report.ts";
 import { listStarts } from "../../reads/machines/list-starts.ts";
-import { measureStays } from "../../reads/machines/measure-stays.ts";
+import { periodsOf, reportRangeSchema } from "../../reads/machines/report-periods.ts";
 import { protectedProcedure, readProcedure, router } from "../init.ts";
 
 /** Selects a machine and optionally a version. Without a version, counts are summed over all versions. */
@@ -14,15 +15,17 @@ const machineInput = z.object({
 
 /** Queries about one machine, aggregated over its instances. */
 export const machinesRouter = router({
-  /** Instances and open dead letters per state and per version; null if there is no such machine. */
+  /** Active instances and open dead letters per state and per version; null if there is no such machine. */
   get: readProcedure()
     .input(machineInput)
     .query(({ ctx, input }) => getMachine(ctx.prisma, input.machineId, input.version)),
 
-  /** Time in state, from a sample of recent instances. */
-  durations: readProcedure()
-    .input(machineInput)
-    .query(({ ctx, input }) => measureStays(ctx.prisma, input.machineId, input.version)),
+  /** What became of the instances that started in a period, and in the period before it. */
+  report: readProcedure()
+    .input(machineInput.extend(reportRangeSchema.shape))
+    .query(({ ctx, input }) =>
+      getReport(ctx.prisma, input.machineId, input.version, periodsOf(input, new Date())),
+    ),
 
   /** The ways to start an instance, each with its schema's fields and an example. */
   starts: readProcedure()

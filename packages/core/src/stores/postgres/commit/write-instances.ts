@@ -18,11 +18,12 @@ const COLUMNS = {
 
 const insertInstances = overRows(
   "create instances",
-  { ...COLUMNS, correlation_id: "text" },
+  { ...COLUMNS, correlation_id: "text", accepted_ms: "bigint" },
   (rows) => `
   INSERT INTO sagascope.instance
-    (machine_id, subject, chart_id, revision, status, phase, states, snapshot, correlation_id, project, finished_at)
-  SELECT i.*, $10, CASE WHEN i.status <> 'active' THEN clock_timestamp() END FROM ${rows} i`,
+    (machine_id, subject, chart_id, revision, status, phase, states, snapshot, correlation_id, accepted_at, project, finished_at)
+  SELECT i.${Object.keys(COLUMNS).join(", i.")}, i.correlation_id, to_timestamp(i.accepted_ms / 1000::float8), $11,
+         CASE WHEN i.status <> 'active' THEN clock_timestamp() END FROM ${rows} i`,
 );
 
 /** Compare-and-set: nothing is written if the revision has changed. */
@@ -99,7 +100,11 @@ export function createInstances(
 ): readonly Statement[] {
   const created = withInstance(commits).filter((commit) => commit.instance.expectedRevision === 0);
   if (created.length === 0) return [];
-  const rows = created.map((commit) => [...rowOf(texts, commit), commit.instance.correlationId]);
+  const rows = created.map((commit) => [
+    ...rowOf(texts, commit),
+    commit.instance.correlationId,
+    commit.instance.acceptedAtMs ?? null,
+  ]);
   return [insertInstances(rows, project), checkKeyTags(created)];
 }
 

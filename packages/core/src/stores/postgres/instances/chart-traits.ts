@@ -8,6 +8,7 @@ import { unclearEndingsOf } from "../../../charts/unclear-endings.ts";
 import { childSagasOf } from "../../../sagas/chart-children.ts";
 import { type ModelStep, sagaModelOf } from "../../../sagas/saga-model.ts";
 import { maySurviveFailure } from "../../../sagas/step-facts.ts";
+import { type StepTraits, stepTraitsOf } from "../outcomes/step-traits.ts";
 import type { Sql } from "../sql.ts";
 
 /**
@@ -35,6 +36,7 @@ interface Traits {
   readonly deadEnds: readonly string[] | undefined;
   readonly takenEvents?: ReturnType<typeof handledEventsByState>;
   readonly hasUnclearEndings?: boolean;
+  readonly steps?: StepTraits | undefined;
   /** The states in which an instance is overdue. Undefined if there are none. */
   readonly overdueStates: readonly string[] | undefined;
 }
@@ -77,11 +79,39 @@ export function chartTraitsOf(charts: ReadonlyMap<number, Chart>): string {
   return traitsText([...charts].map(([id, chart]) => ({ id, ...traitsOf(chart) })));
 }
 
-function traitsText(
-  versions: readonly (Pick<Version, "id"> & Partial<Version & Traits>)[],
-): string {
+/** {@link readChartTraits} with the sagas' steps, which `outcomeSql` needs too. */
+export async function readOutcomeTraits(sql: Sql): Promise<string> {
+  return outcomeTraitsText(await readVersions(sql));
+}
+
+const CHARTS_TO_DESCRIBE =
+  "SELECT id, chart FROM sagascope.machine_version WHERE traits IS NULL OR $1";
+const STORE_TRAITS = "UPDATE sagascope.machine_version SET traits = $2::jsonb WHERE id = $1";
+
+/** Store each chart's own part of {@link readOutcomeTraits}, for the view `instance_report`, which can take no parameter. */
+export async function storeChartTraits(sql: Sql, which: "missing" | "all"): Promise<void> {
+  const charts = await sql.query<{ id: number; chart: unknown }>(
+    "list charts without traits",
+    CHARTS_TO_DESCRIBE,
+    [which === "all"],
+  );
+  for (const { id, chart } of charts) {
+    const traits = outcomeTraitsText([{ id, ...traitsOfStored(chart) }]);
+    await sql.query("store chart traits", STORE_TRAITS, [id, traits]);
+  }
+}
+
+type KnownVersion = Pick<Version, "id"> & Partial<Version & Traits>;
+
+function outcomeTraitsText(versions: readonly KnownVersion[]): string {
+  const steps = Object.fromEntries(versions.map(({ id, steps }) => [id, steps]));
+  return traitsText(versions, { steps });
+}
+
+function traitsText(versions: readonly KnownVersion[], more: object = {}): string {
   const live = versions.filter(({ status }) => status !== "done");
   return JSON.stringify({
+    ...more,
     sagas: live.filter(({ isSaga }) => isSaga).map(({ id }) => id),
     parents: versions.filter(({ isParent }) => isParent).map(({ id }) => id),
     unclearEndings: versions.filter((one) => one.hasUnclearEndings).map(({ id }) => id),
@@ -145,6 +175,7 @@ function traitsOf(chart: Chart): Traits {
   return {
     overdueStates: overdueStates.length > 0 ? overdueStates : undefined,
     isSaga: saga !== undefined,
+    steps: stepTraitsOf(chart),
     waits: saga?.steps.filter((step) => step.kind === "wait") ?? [],
     survivable: [...(saga?.calls.values() ?? [])].filter(
       (step) => !step.betweenRoundsOf && maySurviveFailure(step),

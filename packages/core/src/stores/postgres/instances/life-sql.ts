@@ -32,6 +32,11 @@ export function isInLife(at: string, instance: string): string {
   return `(${at} >= ${instance}.started_at OR ${at} >= ${lifeStartOf(instance)})`;
 }
 
+/** A condition that {@link isInLife} implies, and that lets PostgreSQL skip older partitions. */
+export function mayBeInLife(at: string, instance: string): string {
+  return `${at} >= ${instance}.started_at - ${MARGIN}`;
+}
+
 /** Whether history row `step` is one of the instance's own transitions. */
 export function isOwnStep(step: string, instance: string): string {
   return `(${step}.machine_id = ${instance}.machine_id AND ${step}.subject = ${instance}.subject AND ${isInLife(`${step}.at`, instance)})`;

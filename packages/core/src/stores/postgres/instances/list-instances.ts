@@ -5,6 +5,7 @@ import {
 } from "../../../kernel/display-status.ts";
 import type { InstancePhase } from "../../../ports/step-commit.ts";
 import { leftEffectsSql, readUnindexedEffects } from "../left-effects/left-effect-sql.ts";
+import { ACCEPTED_AT } from "../outcomes/outcome-sql.ts";
 import { RETRYING_KEYS, retriesOfInstance } from "../retries/retry-sql.ts";
 import { maskRetries, type WithStoredRetries } from "../retries/stored-retry.ts";
 import type { Sql } from "../sql.ts";
@@ -17,6 +18,7 @@ import { stopKeysSql } from "./stop-sql.ts";
 
 const COLUMNS = `
   machine_id AS "machineId", subject, project, status, phase, states, revision, started_at AS "startedAt",
+  ${ACCEPTED_AT} AS "acceptedAt",
   updated_at AS "updatedAt", finished_at AS "finishedAt", chart_id AS "chartId",
   (SELECT v.version FROM sagascope.machine_version v WHERE v.id = chart_id) AS version`;
 
@@ -38,7 +40,7 @@ const CANDIDATES: Partial<Record<FilterStatus, string>> = {
   effect_remains: `SELECT DISTINCT machine_id, subject FROM (${leftEffectsSql("$7::jsonb")}) e`,
 };
 
-const LIST_OF_SUBJECT = `SELECT ${COLUMNS} FROM sagascope.instance WHERE subject = $1 ORDER BY machine_id`;
+const LIST_OF_SUBJECT = `SELECT ${COLUMNS} FROM sagascope.instance i WHERE subject = $1 ORDER BY machine_id`;
 
 /** One row of a list of instances. */
 export interface InstanceSummary {
@@ -54,6 +56,8 @@ export interface InstanceSummary {
   readonly states: readonly string[];
   readonly revision: number;
   readonly startedAt: Date;
+  /** When its start was stored or, if scheduled, due. */
+  readonly acceptedAt: Date;
   readonly updatedAt: Date;
   readonly finishedAt: Date | null;
 }

@@ -28,7 +28,24 @@ export function shownStatusSql(traits: string, unindexed?: string): string {
     retrying: `EXISTS (SELECT FROM (${RETRYING_WORK}) r WHERE r.machine_id = i.machine_id AND r.subject = i.subject OFFSET 0)`,
     compensating: "i.phase = 'compensating'",
   });
-  const afterEnd = firstOf(STATUS_RULES.afterEnd, {
+  const afterEnd = firstOf(STATUS_RULES.afterEnd, endConditions(traits, unindexed));
+  return `(CASE WHEN i.status = 'active' THEN coalesce(${stopSql(traits)}, ${whileActive}) ELSE ${afterEnd} END)`;
+}
+
+/**
+ * The status that a finished instance would have without its open dead letters and its children. It changes only with the
+ * instance and its indexed effects, so it can be tallied. Only the instances of `UNDECIDED_KEYS` have another status.
+ */
+export function statusApartFromDoubtSql(traits: string): string {
+  const noDoubt = { in_doubt: "false", needs_decision: "false", outcome_unknown: "false" };
+  return firstOf(STATUS_RULES.afterEnd, { ...endConditions(traits), ...noDoubt });
+}
+
+function endConditions(
+  traits: string,
+  unindexed?: string,
+): Record<(typeof STATUS_RULES.afterEnd.order)[number], string> {
+  return {
     in_doubt: `i.phase = 'completed' AND ${isInDoubtSql(traits)}`,
     completed: "i.phase = 'completed'",
     failed: "i.phase = 'failed'",
@@ -37,8 +54,7 @@ export function shownStatusSql(traits: string, unindexed?: string): string {
     outcome_unknown: isInDoubtSql(traits),
     effect_remains: unindexed ? hasLeftEffectSql(unindexed) : HAS_INDEXED_EFFECT,
     cancelled: "i.status = 'cancelled'",
-  });
-  return `(CASE WHEN i.status = 'active' THEN coalesce(${stopSql(traits)}, ${whileActive}) ELSE ${afterEnd} END)`;
+  };
 }
 
 function firstOf<Tested extends ShownStatus>(

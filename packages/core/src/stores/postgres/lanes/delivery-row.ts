@@ -6,6 +6,10 @@ import type { TextRow } from "../statement.ts";
 import { waitsForTimer } from "../timers/timer-order.ts";
 import { toInstanceRecord } from "./load-work.ts";
 
+/** `scheduled_for` counts only for a client's event, because an intake also uses it to backdate the events of a backlog. */
+const ACCEPTED_AT =
+  "least(d.created_at, CASE WHEN starts_with(d.topic, '@') THEN d.scheduled_for END)";
+
 /**
  * Columns of a delivery `d` and its event `e`. Values that are usually zero or empty are returned as NULL, because
  * every other value costs the worker a string allocation.
@@ -22,7 +26,8 @@ export const deliveryColumns = (bytesMax: string): string => `
   nullif(d.deliveries, 0), nullif(d.attempts, 0), nullif(d.errors::text, '[]'),
   CASE WHEN d.due_at > clock_timestamp() THEN date_part('epoch', d.due_at - clock_timestamp()) * 1000 END,
   ${waitsForTimer("d")}, d.event_seq,
-  (date_part('epoch', statement_timestamp() - d.created_at) * 1000)::bigint, d.priority`;
+  (date_part('epoch', statement_timestamp() - d.created_at) * 1000)::bigint, d.priority,
+  (date_part('epoch', ${ACCEPTED_AT}) * 1000)::bigint`;
 
 /**
  * Columns of a delivery's instance `i`, which follow {@link deliveryColumns}. A snapshot that is large or has references is left
@@ -50,7 +55,8 @@ const AT = {
   eventSeq: 14,
   waitedMs: 15,
   priority: 16,
-  instance: 17,
+  acceptedAtMs: 17,
+  instance: 18,
 } as const;
 
 /** Whether a row holds a delivery, as opposed to only the read's metadata. */
@@ -83,6 +89,7 @@ export function toDeliveryRecord(row: TextRow, tokens: readonly (string | null)[
     errors: errors ? JSON.parse(errors) : [],
     dueInMs: Math.max(0, Number(row[AT.dueInMs] ?? 0)),
     waitedMs: Math.max(0, Number(row[AT.waitedMs])),
+    acceptedAtMs: Number(row[AT.acceptedAtMs]),
     ...(row[AT.envelope] === null ? { isLarge: true } : {}),
     ...(row[AT.waitsForTimer] === "t" ? { waitsForTimer: true } : {}),
     instance: row.length > AT.instance ? instanceOf(row) : undefined,

@@ -15,6 +15,7 @@ import { stepsThatMayRemain } from "../../../sagas/saga-model.ts";
 import { registerDocuments } from "../documents/register-documents.ts";
 import { findMissingFeedStarts } from "../feeds/find-missing-starts.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
+import { storeChartTraits } from "../instances/chart-traits.ts";
 import { registerSchedules } from "../schedules/register-schedules.ts";
 import { registerFields } from "../search/register-fields.ts";
 import { findShare } from "../shares/find-share.ts";
@@ -101,6 +102,7 @@ export function registerRevision(
     for (const [index, machine] of project.machines.entries()) {
       charts.push(await registerMachine(sql, project, index, machine, isCurrent));
     }
+    await storeChartTraits(sql, "missing");
     if (isCurrent) {
       const own = projectOfShare(project, await findShare(sql));
       await registerSubscriptions(sql, project);

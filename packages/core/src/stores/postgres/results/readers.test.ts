@@ -23,6 +23,7 @@ const STORED_READS: Record<string, readonly [count: number, why: string]> = {
   "lanes/load-work.ts": [2, "noteLoaded"],
   "operations/find-members.ts": [1, "noteLoaded"],
   "operations/find-revision.ts": [1, "restoreSnapshots"],
+  "outcomes/outcome-sql.ts": [1, "reads a saga's error, and no result"],
   "preview/read-steps.ts": [2, "restoreSnapshots"],
   "projects/sample-instances.ts": [2, "parseWhole; a first step has no result"],
   "reads/instances/compare-contexts.ts": [1, "restoreSnapshots"],

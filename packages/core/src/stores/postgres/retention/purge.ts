@@ -1,6 +1,7 @@
 import type { Purged, Retained, RetentionPolicy } from "../../../ports/retention.ts";
 import { deleteOrphanedStreamRows } from "../feeds/delete-orphaned-streams.ts";
 import { deleteExpiredFeedPositions, lowestFeedCursor } from "../feeds/lowest-feed-cursor.ts";
+import { outdateTalliesOfHistory } from "../outcomes/tally-outcomes.ts";
 import type { SqlPool } from "../sql.ts";
 import { compactPartition } from "./compact-partition.ts";
 import { type Cutoffs, cutoffsOf } from "./cutoffs-of.ts";
@@ -76,6 +77,8 @@ async function purgeAll(run: Run, cutoffs: Cutoffs): Promise<readonly Purged[]> 
     if (before !== undefined) done.push(...(await purgePartitions(run, what, before)));
   }
   const { history } = cutoffs;
+  if (history && done.some(({ what, rows }) => what === "history" && rows > 0))
+    await outdateTalliesOfHistory(run.pool, history);
   while (history && !run.signal?.aborted && (await deleteUnusedResults(run.pool, history)) > 0);
   while (!run.signal?.aborted && (await deleteOrphanedStreamRows(run.pool)) > 0);
   return done;

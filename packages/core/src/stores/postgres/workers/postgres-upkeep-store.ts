@@ -8,6 +8,7 @@ import { judgeStalls } from "../incidents/judge-stalls.ts";
 import { expireDeletionCounts } from "../instances/key-tags.ts";
 import { indexLeftEffects } from "../left-effects/index-left-effects.ts";
 import { endBlockedCommands } from "../operations/end-blocked-commands.ts";
+import { tallyOutcomes } from "../outcomes/tally-outcomes.ts";
 import { deleteExpiredSamples, recordPipes } from "../pipes/record-pipes.ts";
 import { groupFailures } from "../saga-failures/group-failures.ts";
 import { indexFields } from "../search/index-fields.ts";
@@ -61,6 +62,7 @@ export function postgresUpkeepStore(sql: SqlPool, project: string): UpkeepStore 
     judgeStalls: () => judgeStalls(sql),
     groupFailures: (bytesMax) => groupFailures(sql, bytesMax),
     indexLeftEffects: (bytesMax) => indexLeftEffects(sql, bytesMax),
+    tallyOutcomes: () => tallyOutcomes(sql),
     indexOrders: () => indexOrders(sql),
     endBlockedCommands: () => endBlockedCommands(sql, project),
     rollUpTallies: async () => {
