@@ -1,6 +1,4 @@
 import { companyReports } from "./testing/company-reports.ts";
 
-companyReports([
-  { seed: 11, ids: "named", machines: "saga" },
-  { seed: 4, ids: "named", machines: "json" },
-]);
+// One company of charts. `get-report.slow.int.test.ts` covers sagas, and the soak covers every style.
+companyReports([{ seed: 4, ids: "named", machines: "json" }]);

@@ -2,7 +2,10 @@ import { sized } from "../../../../../../packages/core/src/testing/fixtures/soak
 import { MACHINE_STYLES } from "../../../../../../tests/engine/companies/styles.ts";
 import { companyReports } from "./testing/company-reports.ts";
 
-const seeds = Array.from({ length: sized(4, 40) }, (_, at) => at + 1);
+const seeds = sized(
+  [4, 11],
+  Array.from({ length: 40 }, (_, at) => at + 1),
+);
 
 companyReports(
   seeds.flatMap((seed) =>
