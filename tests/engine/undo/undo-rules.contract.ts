@@ -247,6 +247,28 @@ export function undoRulesContract(
     },
   );
 
+  it.each([
+    ["oldKey", {}, undefined, /^too_late: .*step 'charge' began more than 23 hours ago/],
+    ["oldLongKey", {}, 30 * DAY_MS, /^taken$/],
+    ["oldKeyInWindow", { undoWithinMs: DAY_MS }, undefined, /^taken$/],
+  ])(
+    "is refused by default if a key has expired, although the saga has only just completed (%s)",
+    async (name, options, keyLifetimeMs, answer) => {
+      const { undoable } = createSuppliers();
+      const trip = await agency.book(
+        defineSaga(name, options)
+          .step("charge", { ...undoable("charge"), keyLifetimeMs })
+          .sleep("delivery", { durationMs: 2 * DAY_MS })
+          .machine(),
+      );
+      await agency.pass(2 * DAY_MS);
+      expect(await trip.status()).toBe("completed");
+      const { outcome } = await trip.operate({ kind: "undo" }, true);
+      expect(outcome).toBe(name === "oldKey" ? "refused" : "processed");
+      expect(await trip.undo()).toMatch(answer);
+    },
+  );
+
   it("undoes completed children through their root, and refuses a child by naming that root", async () => {
     const { calls, undoable, invokeOf } = createSuppliers();
     const room = defineSaga("familyRoom")

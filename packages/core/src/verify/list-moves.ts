@@ -95,11 +95,8 @@ export function listMoves(
 function canUndo({ saga }: Model, instance: InstanceRecord): boolean {
   if (saga === undefined || instance.phase !== "completed") return false;
   const ledger = ledgerOf(saga, instance, { calls: [], letters: [] });
-  const family = { root: undefined, descendant: () => undefined };
-  return (
-    decideUndo({ instance, code: { saga, keys: {} }, ledger, finishedMsAgo: 0, ...family }).kind ===
-    "undo"
-  );
+  const unread = { calls: [], finishedMsAgo: 0, root: undefined, descendant: () => undefined };
+  return decideUndo({ instance, code: { saga, keys: {} }, ledger, ...unread }).kind === "undo";
 }
 
 /**

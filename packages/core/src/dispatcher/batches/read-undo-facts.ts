@@ -29,6 +29,7 @@ export async function readUndoFacts(
   return {
     ...undoMemberOf(env.machines, instance),
     ledger,
+    calls: line.at(-1)?.past?.calls ?? [],
     finishedMsAgo: line.at(-1)?.finishedMsAgo ?? 0,
     root: line.length > 1 ? line[0] : undefined,
     descendant(key) {

@@ -73,6 +73,7 @@ export function undoFactsOf(
   return {
     ...undoMemberOf(machines, own.instance),
     ledger: own.read?.ledger ?? [],
+    calls: own.past?.calls ?? [],
     finishedMsAgo: own.finishedMsAgo ?? 0,
     root: facts.members[0] === own ? undefined : facts.members[0],
     descendant(child) {

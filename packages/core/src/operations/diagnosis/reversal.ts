@@ -46,6 +46,7 @@ export function reversalOf(
   const decision = decideUndo({
     ...memberOf(own),
     ledger: own.ledger,
+    calls: own.records.calls,
     finishedMsAgo,
     root: undefined,
     descendant(key) {

@@ -11,7 +11,7 @@ import { keyFactsOfCall } from "../../ledger/key-facts.ts";
 import { remainsInEffect } from "../../ledger/ledger-standing.ts";
 import type { InstanceKey } from "../../ports/engine-store.ts";
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
-import type { InstanceRecord } from "../../ports/records.ts";
+import type { InstanceRecord, PastCall } from "../../ports/records.ts";
 import { type KeyFactsByCall, keyFactsByCallOf } from "../../projects/declared-keys.ts";
 import { DEFAULT_KEY_LIFETIME_MS } from "../../sagas/key-lifetime.ts";
 import {
@@ -44,6 +44,8 @@ interface SagaCode {
 /** Everything that {@link decideUndo} needs to know. */
 export interface UndoFacts extends UndoMember {
   readonly ledger: readonly LedgerEntry[];
+  /** Its own calls, which give the age of each key. */
+  readonly calls: readonly Pick<PastCall, "idempotencyKey" | "ageMs">[];
   /** The time since the saga ended; 0 while it runs. */
   readonly finishedMsAgo: number;
   /** Its topmost ancestor, if it is a child saga. */
@@ -56,6 +58,11 @@ interface UndoRefusal {
   readonly kind: "refused";
   readonly cause: "child" | "terminated" | "code" | "pivot" | "step" | "window";
   readonly why: string;
+}
+
+/** A key that a compensation would refer to. A child's keys count as the key of the step that started the child. */
+interface StepKey extends Pick<LedgerEntry, "step" | "key"> {
+  readonly lifetimeMs: number;
 }
 
 export type UndoDecision =
@@ -85,18 +92,30 @@ export function decideUndo(facts: UndoFacts): UndoDecision {
     return refusal("terminated", "the saga was terminated, so its compensations no longer run");
   if (isRollingBack(facts)) return { kind: "unneeded" };
   const found = findObstacle(facts, facts, ledger, []);
-  if (typeof found !== "number") return found;
+  if ("kind" in found) return found;
+  if (instance.status === "active") return { kind: "undo" };
   const declaredMs = typeof code === "string" ? undefined : code.saga.undoWithinMs;
-  const windowMs = declaredMs ?? found;
-  if (instance.status === "active" || finishedMsAgo <= windowMs) return { kind: "undo" };
+  const windowMs =
+    declaredMs ?? found.reduce((ms, one) => Math.min(ms, one.lifetimeMs), DEFAULT_KEY_LIFETIME_MS);
   const limit =
     declaredMs === undefined
       ? "a provider may have forgotten its idempotency keys; declare undoWithinMs to allow longer"
       : "its undoWithinMs has passed";
-  return refusal(
-    "window",
-    `the saga completed more than ${exactDurationText(windowMs)} ago, so ${limit}`,
-  );
+  const tooLongAgo = (what: string, ms: number): UndoRefusal =>
+    refusal("window", `${what} more than ${exactDurationText(ms)} ago, so ${limit}`);
+  if (finishedMsAgo > windowMs) return tooLongAgo("the saga completed", windowMs);
+  // A saga that has waited or was paused has keys that are much older than its completion.
+  const expired = declaredMs === undefined ? findExpiredKey(facts, found) : undefined;
+  return expired
+    ? tooLongAgo(`step '${expired.step}' began`, expired.lifetimeMs)
+    : { kind: "undo" };
+}
+
+function findExpiredKey({ calls }: UndoFacts, keys: readonly StepKey[]): StepKey | undefined {
+  const agesMs = new Map<string | undefined, number>();
+  for (const { idempotencyKey, ageMs = 0 } of calls)
+    agesMs.set(idempotencyKey, Math.max(ageMs, agesMs.get(idempotencyKey) ?? 0));
+  return keys.find(({ key, lifetimeMs }) => (agesMs.get(key) ?? 0) > lifetimeMs);
 }
 
 /** Whether a saga has been compensated, or is certain to be. */
@@ -113,14 +132,14 @@ function isRollingBack({ instance: { phase, states, snapshot }, code }: UndoMemb
  * Search a saga and the children that it would compensate for an effect that would remain.
  *
  * @param path - the steps that lead to this saga from the one that is undone
- * @returns the refusal, or else the shortest lifetime of the keys that the compensations refer to
+ * @returns the refusal, or else the keys that the compensations refer to
  */
 function findObstacle(
   facts: UndoFacts,
   { instance, code }: UndoMember,
   ledger: readonly LedgerEntry[],
   path: readonly string[],
-): UndoRefusal | number {
+): UndoRefusal | readonly StepKey[] {
   const quote = (...steps: readonly string[]): string => `'${[...path, ...steps].join(" › ")}'`;
   const owner = path.length === 0 ? "the saga" : `the child saga of step ${quote()}`;
   if (typeof code === "string") return refusal("code", `the code of ${owner} is gone: ${code}`);
@@ -131,7 +150,7 @@ function findObstacle(
       "pivot",
       `the pivot ${quote(pivot.name)} has begun, so the saga only goes forward`,
     );
-  let lifetimeMs = DEFAULT_KEY_LIFETIME_MS;
+  const stepKeys: StepKey[] = [];
   for (const entry of ledger) {
     const step = findStep(saga, entry.step);
     if (!step || entry.isSuperseded || !(remainsInEffect(entry) || entry.isPending)) continue;
@@ -148,14 +167,15 @@ function findObstacle(
       entry.child && child && !isRollingBack(child)
         ? findObstacle(facts, child, entry.child.ledger, [...path, step.name])
         : "src" in step
-          ? keyFactsOfCall(keys, saga, { ref: step.name, src: step.src }).lifetimeMs
-          : undefined;
-    if (typeof below === "object") return below;
-    lifetimeMs = Math.min(lifetimeMs, below ?? Infinity);
+          ? [keyFactsOfCall(keys, saga, { ref: step.name, src: step.src })]
+          : [];
+    if ("kind" in below) return below;
+    for (const { lifetimeMs = DEFAULT_KEY_LIFETIME_MS } of below)
+      stepKeys.push({ step: step.name, key: entry.key, lifetimeMs });
   }
   // A child judges its parent's command without its ledger.
   const ofChild = path.length > 0 && whyTooLate(saga, instance.snapshot, true);
-  return ofChild ? refusal("step", `${owner} cannot be undone: ${ofChild}`) : lifetimeMs;
+  return ofChild ? refusal("step", `${owner} cannot be undone: ${ofChild}`) : stepKeys;
 }
 
 function refusal(cause: UndoRefusal["cause"], why: string): UndoRefusal {
