@@ -135,6 +135,7 @@ export { sleep, waitAtMost } from "./kernel/wait.ts";
 export { withinTime } from "./kernel/within-time.ts";
 export { ledgerOf, maskLedger, ownerOfCall } from "./ledger/entries/ledger-of.ts";
 export { type Remainder, remainderOf } from "./ledger/entries/ledger-summary.ts";
+export type { SagaLedger } from "./ledger/entries/saga-ledger.ts";
 export { progressOf, type SagaPosition } from "./ledger/entries/saga-progress.ts";
 export {
   type Disposition,
@@ -193,6 +194,7 @@ export {
   type JobPace,
   type JobRequest,
 } from "./operations/jobs/job-request.ts";
+export { isRecordable } from "./operations/ledger/record-findings.ts";
 export { checkedNote, type OperatorNote } from "./operations/notes.ts";
 export {
   type DifferenceGroup,

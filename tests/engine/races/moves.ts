@@ -69,6 +69,8 @@ const IN_BULK: Readonly<Record<string, Build>> = {
 const BUILDS: Readonly<Record<string, Build>> = {
   ...IN_BULK,
   skip: onInstance({ kind: "skip" }),
+  record: onInstance({ kind: "record", entry: "charge", answer: "undone" }),
+  "record an earlier step": onInstance({ kind: "record", entry: "reserve", answer: "undone" }),
   "abandon pivot": onInstance({ kind: "compensate", abandonPivot: true, answer: "no-effect" }),
   ...Object.fromEntries(
     ANSWERS.flatMap((answer) => [

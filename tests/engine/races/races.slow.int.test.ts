@@ -11,6 +11,8 @@ import { TROUBLES } from "./troubles.ts";
 
 const SAMPLE: readonly string[] = [
   "skipped refund / restart / late refund",
+  "skipped refund / record / late refund",
+  "refused refund / resume / record an earlier step across a hand-over",
   "unknown call / resolve undone / late success",
   "unknown call / replay / resolve kept across a hand-over",
   "unknown call in a child / lookup / late refusal",

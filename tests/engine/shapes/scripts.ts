@@ -30,7 +30,7 @@ export const SCRIPTS = {
   ],
   "a recorded refund stops the order, which is cancelled": [
     {},
-    ["approve", "record", "pack", "resume", "cancel"],
+    ["approve", "record", "pack", "resume", "cancel", "resume"],
     "cancelled, paid 0, refunded 1, shipped 0; resume refused",
   ],
   "a refund is recorded at the top, and the order is cancelled": [
@@ -48,25 +48,10 @@ export const SCRIPTS = {
     [...REFUND_OVERDUE, "skip refund as kept", "record", "apply refund"],
     "compensated, paid 0, refunded 2, shipped 0, unknown_outcome",
   ],
-  "TMP recorded rewind": [
+  "a recorded charge is made again after a rewind": [
     {},
     ["approve", "record", "rewind to approval", "approve", "shipping fails", "pack"],
     "compensated, paid 0, refunded 2, shipped 0",
-  ],
-  "TMP recorded after restart": [
-    {},
-    [
-      "decline refunds",
-      ...UNSHIPPED,
-      "skip refund as kept",
-      "refunds work",
-      "restart",
-      "approve",
-      "record",
-      "pack",
-      "cancel",
-    ],
-    "cancelled, paid 0, refunded 1, shipped 0",
   ],
   "a pending charge is asked for": [
     { isPatient: true },

@@ -2,7 +2,9 @@ import { describe, expect, it } from "vitest";
 import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
 import { familyContract } from "./families/family.contract.ts";
 import { buildFamilyScenario } from "./families/family-scenario.ts";
+import { recordingOperator } from "./families/operators.ts";
 import { simulateAnyOperator, simulateBothForms } from "./families/simulate-families.ts";
+import { listSituations } from "./families/situations.ts";
 import { openMemoryBackend } from "./memory-backend.ts";
 
 describe("random families in memory", () => {
@@ -36,6 +38,19 @@ describe("random families in memory", () => {
     const scenario = buildFamilyScenario(seed, 1, { forgetsKeys: true });
     expect((await simulateAnyOperator(scenario, await openMemoryBackend())).violations).toEqual([]);
   });
+
+  it("the books and the advice are right if operators also undo steps by hand", async () => {
+    const first = Number(process.env.SAGASCOPE_TEST_SEED ?? 1);
+    const occurred: string[] = [];
+    for (let seed = first; seed < first + sized(3, 300); seed += 1) {
+      const scenario = buildFamilyScenario(seed, 1);
+      const run = await simulateAnyOperator(scenario, await openMemoryBackend(), recordingOperator);
+      expect.soft(run.violations, `seed ${seed}`).toEqual([]);
+      occurred.push(...listSituations(run));
+    }
+    const required = ["record at the root", ...sized([], ["record below"])];
+    expect(required.filter((one) => !occurred.includes(one))).toEqual([]);
+  }, 3_600_000);
 
   it("allows an assumed effect in a child whose retry a failed sibling has cancelled", async () => {
     const run = await simulateBothForms(buildFamilyScenario(1_798_797_020, 1), openMemoryBackend);

@@ -11,6 +11,10 @@ function* violationsOf(before: World, after: World, rules: Rules) {
   if (after.refunds.length > 1) yield "refunded under two keys";
   if (after.saga === "shipped" && before.saga !== "shipped" && before.isDenied)
     yield "shipped after the bank had denied the charge";
+  if (before.isRecorded && before.saga === "running") {
+    if (after.saga === "shipped") yield "shipped after a recorded refund";
+    if (after.calls.length > before.calls.length) yield "compensated after a recorded refund";
+  }
   const isNews = after.isDenied && !before.isDenied;
   if (isNews && after.isRefundedByHand && !isReported) yield "repaid twice without a dead letter";
   if (isNews && after.saga === "shipped" && !isReported) yield "unpaid without a dead letter";
@@ -59,6 +63,11 @@ describe(`every history of a charge with up to ${MOVES_MAX} moves`, { timeout: 1
       "goes on after a contradiction",
       { decide: (history) => ({ ...decideStep(history), isContradicted: false }) },
       "shipped after the bank had denied the charge",
+    ],
+    [
+      "ignores what was undone by hand",
+      { decide: (history) => decideStep({ ...history, isUndoneByHand: false }) },
+      "compensated after a recorded refund",
     ],
     [
       "ignores the order of a charge and its refund",

@@ -50,6 +50,8 @@ export interface World {
   /** The keys of the refunds that found the charge in the books. */
   readonly refunds: readonly string[];
   readonly isRefundedByHand: boolean;
+  /** Set once the operator has recorded that refund with the action `record`. */
+  readonly isRecorded?: true;
   readonly requests: readonly Request[];
   /** Set once the bank has given the engine the means to know that the charge is not in effect. */
   readonly isDenied: boolean;
@@ -97,7 +99,7 @@ export function isInEffect({ isCharged, refunds, isRefundedByHand }: World): boo
   return isCharged && refunds.length === 0 && !isRefundedByHand;
 }
 
-function entryOf({ letter, latestAnswer }: World) {
+function entryOf({ letter, latestAnswer, isRecorded, calls }: World) {
   const isAnswered = letter?.resolution !== null && letter?.resolution !== "compensated";
   const answer = isAnswered ? latestAnswer : undefined;
   const state = letter?.resolution === null ? "unknown" : "declared";
@@ -108,6 +110,8 @@ function entryOf({ letter, latestAnswer }: World) {
     attempts: 1,
     answer,
     deadLetterId: letter?.id,
+    ...(isRecorded && { recorded: { by: "operator", at: "", reason: "" } }),
+    ...(calls.some((one) => one.idempotencyKey !== KEY) && { compensation: { attempts: 1 } }),
   } as const;
 }
 
@@ -186,7 +190,7 @@ function sagaMoves(world: World, { decide }: Rules): readonly Move[] {
     return { ...(isSettled ? after : reopened(after, "UnknownOutcome")), saga: "failed" };
   };
   const own = history.undos.find(({ key }) => key === idempotencyKey)?.outcome;
-  const isUnneeded = own === "confirmed" || (own !== "open" && isCleared);
+  const isUnneeded = own === "confirmed" || ((own !== "open" || world.isRecorded) && isCleared);
   return [
     ...(isContradicted ? [] : [["ship", { ...world, saga: "shipped" }] as const]),
     ...(isUnneeded
@@ -227,6 +231,15 @@ function operatorMoves(world: World, rules: Rules): readonly Move[] {
   if (saga !== "failed" || !isKept || isFollowing) return [];
   const restarted = { ...performed(world, KEY), saga: "running", undoKey: repeats?.key } as const;
   return [["restart", { ...restarted, calls: [...calls, callOf(world, KEY, {})] }]];
+}
+
+/** The operator refunds by hand, and records that. The engine refuses while it follows an accepted key. */
+function recordMoves(world: World): readonly Move[] {
+  const isFollowing = world.requests.some(({ isAccepted }) => isAccepted);
+  const isSettled = world.letter?.resolution === "compensated";
+  if (!isInEffect(world) || isFollowing || isSettled || world.saga === "awaits-skip") return [];
+  const recorded = { ...world, isRefundedByHand: true, isRecorded: true } as const;
+  return [["record", resolved({ ...recorded, latestAnswer: "undone" }, ANSWER_RESOLUTIONS.undone)]];
 }
 
 function replays(world: World, { decide }: Rules): readonly Move[] {
@@ -302,5 +315,10 @@ function refused(before: World, { key, callId }: Request): World {
 /** Every move that is possible now. */
 export function listMoves(before: World, rules: Rules): readonly Move[] {
   const world = { ...before, now: before.now + 1 };
-  return [...sagaMoves(world, rules), ...operatorMoves(world, rules), ...bankMoves(world, rules)];
+  return [
+    ...sagaMoves(world, rules),
+    ...operatorMoves(world, rules),
+    ...recordMoves(world),
+    ...bankMoves(world, rules),
+  ];
 }

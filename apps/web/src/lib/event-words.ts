@@ -20,6 +20,7 @@ export function eventWords(event: string): string {
   if (event === CANCEL_EVENT) return "cancel request";
   if (event === UNDO_EVENT) return "undo request";
   if (event === TERMINATE_EVENT) return "terminated";
+  if (event === "operator.record") return "recorded as undone by hand";
   if (event.startsWith("done.state.")) return "done";
   if (event.startsWith("after.")) return afterWords(event);
   return event

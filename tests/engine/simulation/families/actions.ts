@@ -67,6 +67,34 @@ export function listActions({ providers }: World, root: Report): readonly Action
   ]);
 }
 
+/**
+ * Undoing by hand what a row has done, and recording that. The rules require a completed saga to have every effect, so this
+ * is listed only for families that have turned back.
+ */
+export function listRecords({ providers }: World, root: Report): readonly Action[] {
+  if (providers.isBusyWith(root.order) || root.order.saga.isXState) return [];
+  if (!["failed", "cancelled"].includes(root.result) && !isTurningBack(root)) return [];
+  return membersOf(root).flatMap((member) =>
+    (member.state?.ledger ?? []).flatMap((row) =>
+      trueAnswers(member, [row])
+        .filter(({ undoes }) => undoes !== undefined)
+        .map(({ undoes }) => ({
+          ...onInstance(member, "record", {
+            kind: "record",
+            entry: row.key ?? row.step,
+            answer: "undone",
+          }),
+          rows: [row],
+          undoes,
+        })),
+    ),
+  );
+}
+
+function isTurningBack({ state }: Report): boolean {
+  return state?.value === "compensationFailed" || "compensating" in Object(state?.value);
+}
+
 /** @returns the command's id */
 export function request(
   { backend }: World,

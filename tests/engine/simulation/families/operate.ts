@@ -5,7 +5,7 @@ import type { Dice, Order } from "../scenario.ts";
 import type { Report } from "../world.ts";
 import type { Action, Taken } from "./actions.ts";
 import { advisedOperator, followAll, readCauses } from "./advised-operator.ts";
-import type { Desk, Meanwhile } from "./desk.ts";
+import type { Desk, Meanwhile, Operator } from "./desk.ts";
 import { judge, SAFETY, SETTLED } from "./family-rules.ts";
 import { membersOf } from "./findings.ts";
 import { anyOperator, checkAdvice, playTurn, shuffle } from "./operators.ts";
@@ -34,6 +34,7 @@ export async function operateAtRest(
   desk: Desk,
   dice: Dice,
   turns: readonly Turn[],
+  operator: Operator = anyOperator(dice),
 ): Promise<FamilyRun> {
   const { world, taken } = desk;
   const { providers } = world;
@@ -114,7 +115,7 @@ export async function operateAtRest(
   await inspect();
   for (const turn of turns) {
     if (violations.length > 0) break;
-    if (turn === "any") await playTurn(desk, anyOperator(dice), roots, crossWithAnswers);
+    if (turn === "any") await playTurn(desk, operator, roots, crossWithAnswers);
     else await playTwoOperators(turn);
     await inspectReleased();
   }

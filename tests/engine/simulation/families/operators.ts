@@ -3,7 +3,7 @@ import type { ReplayReport } from "../../../../packages/core/src/operations/lett
 import { rootOf } from "../children.ts";
 import type { Dice, Order } from "../scenario.ts";
 import type { Report, World } from "../world.ts";
-import { type Action, listActions, request, type Taken } from "./actions.ts";
+import { type Action, listActions, listRecords, request, type Taken } from "./actions.ts";
 import { readCauses, withResult } from "./advised-operator.ts";
 import type { Desk, Meanwhile, Operator } from "./desk.ts";
 
@@ -27,6 +27,14 @@ export function anyOperator(dice: Dice): Operator {
       ),
     );
   };
+}
+
+/** Like {@link anyOperator}, but prefers to undo a step by hand. */
+export function recordingOperator(dice: Dice): Operator {
+  return async (root, desk) => [
+    ...(dice.chance(0.4) ? shuffle(dice, listRecords(desk.world, root)) : []),
+    ...(await anyOperator(dice)(root, desk)),
+  ];
 }
 
 export const restartingOperator: Operator = async (root, { world }) =>

@@ -42,11 +42,12 @@ interface Stack extends Desk {
 export async function simulateAnyOperator(
   scenario: FamilyScenario,
   backend: Backend,
+  operatorOf = anyOperator,
 ): Promise<FamilyRun> {
   const dice = createDice(scenario.seed, "operator");
   const stack = await startStack(scenario.seed, scenario.orders, backend);
   const { world, workers } = stack;
-  const operator = anyOperator(dice);
+  const operator = operatorOf(dice);
   const removeWorker = async (at: number) => {
     const death = { atCall: dice.int(1, 30), isCarriedOut: dice.chance(0.5) };
     await workers.splice(at, 1)[0]?.run({ kind: dice.pick(["stop", "stop", "crash"]), death });
@@ -68,7 +69,7 @@ export async function simulateAnyOperator(
     );
     await playTurn(stack, operator, await readReports(world, watched));
   }
-  const run = await operateAtRest(stack, dice, CALM_TURNS);
+  const run = await operateAtRest(stack, dice, CALM_TURNS, operator);
   // With real workers, the machine's timeout could cancel the saga before its first call.
   const ofResumes = judge([resumeRestartsChild], run.roots, run.taken);
   return { ...run, violations: [...run.violations, ...ofResumes] };

@@ -15,6 +15,8 @@ export interface ActionForm {
   readonly output: string;
   /** What became of the step whose compensation is skipped. */
   readonly answer?: Answer | undefined;
+  /** The ledger entry to record as undone by hand: its key, or its step. */
+  readonly entry: string;
   readonly revision: string;
   readonly version: string;
   /** For a migration, maps old state paths to new ones. An empty value keeps the path. */
@@ -33,6 +35,7 @@ export const EMPTY_FORM: ActionForm = {
   failure: "",
   call: "",
   output: "",
+  entry: "",
   revision: "",
   version: "",
   states: {},
@@ -61,6 +64,10 @@ export function readForm(kind: ActionKind, form: ActionForm): ParsedActionForm {
       return order({ kind, ...failureOf(form.failure) });
     case "skip":
       return readSkip(form);
+    case "record":
+      return form.entry.trim() === ""
+        ? incomplete("entry", "Name the step that you have undone.")
+        : order({ kind, entry: form.entry.trim(), answer: "undone" });
     case "compensate":
       return order(
         form.abandonPivot ? { kind, abandonPivot: true, answer: form.answer } : { kind },

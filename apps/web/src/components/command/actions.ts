@@ -7,6 +7,7 @@ export const ACTION_KINDS = [
   "retry",
   "resume",
   "skip",
+  "record",
   "compensate",
   "undo",
   "cancel",

@@ -34,7 +34,7 @@ export function ReportView(props: {
   // A skip is recorded as the success of its call, which did not happen.
   const event = report.kind === "skip" ? "skip" : report.transitions[0]?.event;
   // For these actions the checks list what is and is not compensated, which must be visible without scrolling.
-  const isChecksFirst = ["compensate", "undo", "restart", "skip", "migrate"].includes(
+  const isChecksFirst = ["compensate", "undo", "restart", "skip", "record", "migrate"].includes(
     report.kind ?? "",
   );
   const checks = <Checks report={report} waiting={waiting} />;

@@ -147,6 +147,7 @@ function detailOf(report: Report, action: ReturnType<typeof actionOf>): string {
 
 function describeTransition({ kind, checks, before, after, effects, timers }: Report): string {
   // A call or timer that is run again moves its instance in a later transition, which the report does not have.
+  if (kind === "record") return "The ledger shows the step as undone by hand.";
   if (after === undefined)
     return effects.length + timers.length > 0 ? "" : "The instance stays as it is.";
   const from = before ? statesText(before.states) : "nowhere";

@@ -19,3 +19,15 @@ it.each([
   renderWithMockServer(<InEffectList inEffect={inEffect} inEffectCount={2} causes={[]} />, {});
   expect(screen.getAllByRole("listitem").map((row) => row.textContent?.trim())).toEqual(rows);
 });
+
+it("links to the record dialog of the saga that has the entry, if the diagnosis offers that", () => {
+  const record = { kind: "record" } as RemainingEffect["record"];
+  const inEffect = [
+    { ...applied("payment", "charge"), key: "k/1", record },
+    applied("order", "mail"),
+  ];
+  renderWithMockServer(<InEffectList inEffect={inEffect} inEffectCount={2} causes={[]} />, {});
+  expect(screen.getAllByRole("link").map((link) => link.getAttribute("href"))).toEqual([
+    "/instances/payment/order-16?act=record&entry=k%2F1",
+  ]);
+});

@@ -5,6 +5,7 @@ import { formatCount } from "@/lib/format-number.ts";
 import { Chip } from "@/ui/chip.tsx";
 import { IdText } from "@/ui/id-text.tsx";
 import { JsonInline } from "@/ui/json-view.tsx";
+import { RecordLink } from "../saga/record-link.tsx";
 import { effectStyle } from "../saga/step-styles.ts";
 import { pathText } from "./cause-words.ts";
 import { ItemData } from "./item-data.tsx";
@@ -111,6 +112,9 @@ function Row(props: {
           lengthMax={isBrief ? KEY_LENGTH_MAX : key.length}
           className="break-all text-ink-2"
         />
+      )}
+      {effect.record && (
+        <RecordLink machineId={effect.machineId} subject={effect.subject} entry={effect} />
       )}
       {result !== undefined && (
         <span className="line-clamp-2 min-w-0 *:whitespace-normal!">

@@ -238,7 +238,7 @@ function wordsOf(
         isQuestion && "No, or not sure: retry with the same key",
       ];
     default:
-      kind satisfies "restart" | "retry" | "ask-now" | "send" | "pass-over" | "record";
+      kind satisfies "restart" | "retry" | "ask-now" | "send" | "pass-over" | "record" | "undo";
       return undefined;
   }
 }

@@ -155,6 +155,10 @@ async function findTargets(): Promise<Target[]> {
   const jobs = await prisma.replayJob.findMany({ include: { letterSelection: true } });
   return [
     ...instances,
+    ...instances
+      .filter(({ machineId }) => machineId === "order")
+      .slice(0, 1)
+      .map((one) => ({ ...one, entry: "label", "--entry": "label", "--answer": "undone" })),
     ...letters,
     ...events.rows.map(({ id, type, seq }) => ({ id, type, seqs: [seq] })),
     ...commands,

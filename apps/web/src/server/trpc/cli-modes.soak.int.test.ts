@@ -149,6 +149,7 @@ const CHANGES: readonly Case[] = [
   [`instances send $waiting SHIPPED --payload {"n":12345678901234567890} ${REAL}`, 0],
   [`instances note $waiting rang ${REAL}`, 0, { dryRun: false }],
   [`instances skip $paused --output 1 ${REAL}`, 0],
+  ["instances record $failed --entry none --answer undone", 2, { outcome: "refused" }],
   ["instances resume $paused", 0],
   [`instances resume $paused --if-state kept.00000000 ${REAL}`, 2, { outcome: "refused" }],
   ["instances retry $retrying", 0],

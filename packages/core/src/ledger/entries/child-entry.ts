@@ -49,6 +49,9 @@ function verdictOfChild(
     return own.declared === "applied" ? verdictIn(own) : { state: "unknown" };
   if (phase === "completed") {
     const isUndoing = own.compensation !== undefined && own.isPending;
+    const leaves = leavesOf(ledger).map(({ entry }) => entry);
+    if (!isUndoing && leaves.some(({ recorded }) => recorded) && !leaves.some(remainsInEffect))
+      return { state: "declared", declared: "resolved", answer: "undone" };
     return isDeclared || isUndoing ? verdictIn(own) : { state: "applied" };
   }
   const entries = leavesOf(ledger).map(({ entry }) => entry);

@@ -7,7 +7,7 @@ import { seenOf, targetsOf } from "../commands/seen-facts.ts";
 import { allows } from "../findings.ts";
 import { abandonFindings } from "../instances/plan-abandon-pivot.ts";
 import { checkSkipAnswer } from "../instances/skip-answer.ts";
-import { recordFindings } from "../ledger/record-findings.ts";
+import { isRecordable } from "../ledger/record-findings.ts";
 import { letterEntryOf } from "../letters/letter-entry.ts";
 import { letterAnswerFindings } from "../letters/plan-resolution.ts";
 import { undoFindings } from "../letters/undo-findings.ts";
@@ -101,7 +101,7 @@ function passes(
   const { action } = request;
   if (action.kind === "skip" && action.answer && action.call)
     return allows(checkSkipAnswer(reading, action.call, action.answer).findings);
-  if (action.kind === "record") return allows(recordFindings(reading, action.entry));
+  if (action.kind === "record") return isRecordable(reading, action.entry);
   if (action.kind !== "compensate") return true;
   return action.abandonPivot
     ? allows(abandonFindings(reading, action.answer))

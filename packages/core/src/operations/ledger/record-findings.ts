@@ -13,7 +13,7 @@ import {
 import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import { findStep } from "../../sagas/saga-model.ts";
 import { hasFailedToCompensate } from "../../sagas/saga-state.ts";
-import { type Finding, finding } from "../findings.ts";
+import { allows, type Finding, finding } from "../findings.ts";
 import { awaitsReply, letterEntryOf, requestLettersOf } from "../letters/letter-entry.ts";
 import { answerFindings, deliveryFindings } from "./answer-findings.ts";
 
@@ -51,6 +51,11 @@ export function recordFindings(read: SagaLedger, name: string): readonly Finding
     ...answerFindings("undone", [entry], "was undone by hand, so its compensation never runs"),
     ...deliveryFindings(step, entry, isUndoOpen),
   ];
+}
+
+/** Whether {@link recordFindings} allows the record. */
+export function isRecordable(read: SagaLedger, name: string): boolean {
+  return allows(recordFindings(read, name));
 }
 
 function whyNotRecordable(read: SagaLedger, entry: LedgerEntry): string | undefined {

@@ -34,7 +34,7 @@ export function ActButton(props: {
     url.set({
       [PARAM]: defaultActionKind({ ...moment, isLive: pastRevision === undefined }) ?? UNCHOSEN,
     });
-  const close = () => url.set({ [PARAM]: undefined, call: undefined });
+  const close = () => url.set({ [PARAM]: undefined, call: undefined, entry: undefined });
   useKeys([{ keys: "a", label: "act on the instance", group: "Instance", run: open }]);
   const mayOperate = me.data?.permissions.includes("operate");
   return (
@@ -47,6 +47,7 @@ export function ActButton(props: {
           moment={moment}
           pastRevision={pastRevision}
           call={url.get("call")}
+          entry={url.get("entry")}
           kind={kind}
           onKind={(next) => url.set({ [PARAM]: next })}
           onClose={close}

@@ -28,6 +28,8 @@ interface ActionDialogProps {
   readonly pastRevision?: number | undefined;
   /** The service call that is preselected for the skip action. */
   readonly call?: string | undefined;
+  /** The ledger entry that is preselected for the record action. */
+  readonly entry?: string | undefined;
   readonly kind: ActionKind | undefined;
   readonly onKind: (kind: ActionKind) => void;
   readonly onClose: () => void;
@@ -46,6 +48,7 @@ export function ActionDialog(props: ActionDialogProps) {
   const [form, setForm] = useState<ActionForm>({
     ...EMPTY_FORM,
     call,
+    entry: props.entry ?? "",
     revision: String(pastRevision ?? ""),
   });
   const { machineId, subject } = moment.instance;

@@ -38,6 +38,16 @@ export function ActionFields({ kind, ...props }: FieldsProps & { readonly kind: 
       return <ResumeFields {...props} />;
     case "skip":
       return <SkipFields {...props} />;
+    case "record":
+      return (
+        <TextField
+          label="Ledger entry"
+          hint="its key, or its step: charge, pay[2]"
+          spellCheck={false}
+          value={props.form.entry}
+          onChange={(event) => props.onChange({ entry: event.target.value })}
+        />
+      );
     case "retry":
     case "undo":
       return null;

@@ -78,6 +78,7 @@ export function applicableKinds(moment: Moment): readonly ActionKind[] {
     skip:
       hasFailedCompensation(moment) ||
       openCalls(instance).some(({ child, status }) => child === undefined || status === "dead"),
+    record: instance.shownStatus === "effect_remains",
     compensate:
       instance.phase === "running" &&
       (isSaga ? pivotOf(moment)?.position !== "passed" : events.now.includes(CANCEL_EVENT)),

@@ -1,6 +1,7 @@
 import type { ModelStep } from "@sagascope/core/internal/sagas";
 import { keepPreviousData } from "@tanstack/react-query";
 import { useState } from "react";
+import { RecordLink } from "@/components/saga/record-link.tsx";
 import { declarationText } from "@/components/saga/step-styles.ts";
 import { errorText } from "@/lib/error-text.ts";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
@@ -56,6 +57,7 @@ export function StepDetails({ machineId, subject, run, step, declared }: StepDet
               {details.entries.map((entry) => (
                 <Entry
                   key={entry.key ?? ""}
+                  saga={{ machineId, subject }}
                   entry={entry}
                   isNotification={entry.step !== step.name}
                   isAbandoned={run.isAbandoned}
@@ -77,12 +79,14 @@ export function StepDetails({ machineId, subject, run, step, declared }: StepDet
 }
 
 function Entry(props: {
+  readonly saga: InstanceKey;
   readonly entry: Details["entries"][number];
   readonly isNotification: boolean;
   readonly isAbandoned: boolean;
 }) {
   const { item, key, effect, errors, error, compensation, deadLetterId, isSuperseded } =
     props.entry;
+  const { recorded, isRecordable } = props.entry;
   return (
     <div className="grid grid-cols-1 gap-1.5 rounded-2 border border-line bg-surface px-2.5 py-2">
       <div className="flex flex-wrap items-center gap-x-2.5 gap-y-1">
@@ -95,12 +99,21 @@ function Entry(props: {
             <IdText id={key} lengthMax={80} className="ml-1 text-ink-2" />
           </span>
         )}
+        {isRecordable && <RecordLink {...props.saga} entry={props.entry} />}
         {deadLetterId !== undefined && (
           <Link href={paths.deadLetter(deadLetterId)} className="link ml-auto">
             Open dead letter
           </Link>
         )}
       </div>
+      {recorded && (
+        <p>
+          <span className="text-ink-3">
+            Recorded as undone by {recorded.by}, <Time at={new Date(recorded.at)} />:
+          </span>{" "}
+          {recorded.reason}
+        </p>
+      )}
       {props.entry.childSaga !== undefined && (
         <RelatedLink label="Child saga" to={props.entry.childSaga} />
       )}

@@ -1,5 +1,5 @@
 import type { JsonObject, JsonValue, LedgerEntry } from "@sagascope/core";
-import { itemRef, maskLedger, progressOf } from "@sagascope/core/internal";
+import { isRecordable, itemRef, maskLedger, progressOf } from "@sagascope/core/internal";
 import { findStep, stepsBetweenRounds } from "@sagascope/core/internal/sagas";
 import type { PrismaClient } from "@sagascope/database";
 import { numberAttempts } from "../instances/list-calls.ts";
@@ -15,6 +15,8 @@ import { effectOf, problemsFirst } from "./step-effects.ts";
 /** A ledger entry with the data of its calls. */
 interface EntryView extends Omit<LedgerEntry, "child"> {
   readonly effect: Effect;
+  /** Whether an operator may record it as undone by hand. */
+  readonly isRecordable: boolean;
   readonly childSaga: RelatedInstance | undefined;
   /** Set for the item of a `forEach`. */
   readonly input: JsonValue | undefined;
@@ -100,6 +102,7 @@ export async function getSagaStep(
     return {
       ...own,
       effect: effectOf(entry),
+      isRecordable: isRecordable(stored, entry.key ?? entry.step),
       childSaga: related(childKeyOf(step, entry)),
       input: shownIfSet((ofItem?.call as JsonObject | undefined)?.input),
       result: shownIfSet(ofItem?.status === "done" ? ofItem.output : undefined),

@@ -1,5 +1,5 @@
 import type { Redactor } from "@sagascope/core";
-import { readLedger } from "@sagascope/core/internal";
+import { readLedger, type SagaLedger } from "@sagascope/core/internal";
 import { sagaModelOf } from "@sagascope/core/internal/sagas";
 import { fromPrisma } from "@sagascope/core/postgres";
 import type { PrismaClient } from "@sagascope/database";
@@ -12,8 +12,7 @@ export interface SagaKey {
   readonly subject: string;
 }
 
-interface StoredSaga
-  extends Pick<RunRecords, "saga" | "instance" | "ledger" | "records" | "startedAt"> {
+interface StoredSaga extends SagaLedger, Pick<RunRecords, "startedAt"> {
   readonly chartId: number;
   readonly finishedAt: Date | null;
   readonly redactor: Redactor;

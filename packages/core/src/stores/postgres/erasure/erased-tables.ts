@@ -16,7 +16,7 @@ export interface ErasedRows {
 
 /** The columns of each table that can contain customer data. */
 export const TEXT_OF = {
-  instance: "subject, correlation_id, snapshot",
+  instance: "subject, correlation_id, snapshot, undone_by_hand",
   history: "cause_id, snapshot",
   history_result: "output",
   effect: "call, output, errors, late, progress, last_lookup",
