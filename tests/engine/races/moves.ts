@@ -64,6 +64,7 @@ const IN_BULK: Readonly<Record<string, Build>> = {
   cancel: onInstance({ kind: "cancel" }),
   retry: onInstance({ kind: "retry" }),
   restart: onInstance({ kind: "restart" }),
+  undo: onInstance({ kind: "undo" }),
 };
 
 const BUILDS: Readonly<Record<string, Build>> = {

@@ -51,6 +51,8 @@ const SAMPLE: readonly string[] = [
   "skipped refund request in a child / restart at the parent / late refund",
   "replayed refund request / restart / late refund",
   "skipped refund of a restarted saga / resolve undone / late refund",
+  "completed order / undo / undo across a hand-over",
+  "order completed by a skip / undo / late refusal",
   "paused call of defineSaga / compensate / late success",
   "paused item of defineSaga / resume / job to compensate",
   "paused pivot of defineSaga / compensate / finding refused",

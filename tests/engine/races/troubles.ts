@@ -145,6 +145,8 @@ const STATES: Readonly<Record<string, readonly [readonly Stage[], Script, ...str
     "timeout",
     "skip kept",
   ],
+  "completed order": [CALL, {}],
+  "order completed by a skip": [PAUSING, SILENT, "timeout", "skip"],
   "paused call of defineSaga": [PAUSING, SILENT, "timeout"],
   "paused item of defineSaga": [PAUSING_ITEM, SILENT, "timeout"],
   "paused pivot of defineSaga": [PIVOT, SILENT, "timeout"],

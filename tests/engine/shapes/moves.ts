@@ -145,6 +145,7 @@ export const ACTIONS = {
   resume: () => on(ORDER, { kind: "resume" }),
   retry: (shop) => on(shop.owner(), { kind: "retry" }),
   cancel: () => on(ORDER, { kind: "compensate" }),
+  undo: () => on(ORDER, { kind: "undo" }),
   terminate: () => on(ORDER, { kind: "cancel" }),
   restart: () => on(ORDER, { kind: "restart" }),
   replay: onLetter("replay"),

@@ -106,6 +106,7 @@ async function usefulMovesOf(shop: Shop): Promise<readonly Move[]> {
     [await shop.awaitsCard(), "the customer returns", "the wait for a card ends", "skip the wait"],
     [isAt("packing") || isAt("delivery") || isAt("charge"), "cancel"],
     [isAt("delivery"), "deliver", "return"],
+    [order?.phase === "completed" || isAt("charge"), "undo"],
     [(isAt("charge") || isAt("pay")) && (isStanding || charge?.status === "held"), "skip"],
     [advised.has("resume"), "resume"],
     [advised.has("restart"), "restart", "restart", "restart"],

@@ -18,6 +18,25 @@ export const SCRIPTS = {
     ["approve", "pack", "deliver"],
     "completed, paid 1, refunded 0, shipped 1",
   ],
+  "a delivered order is undone twice": [
+    {},
+    ["approve", "pack", "deliver", "undo", "undo"],
+    "cancelled, paid 0, refunded 1, shipped 0; undo refused",
+  ],
+  "the overdue refund of an undone order lands": [
+    {},
+    [
+      "approve",
+      "pack",
+      "deliver",
+      "hold refunds",
+      "undo",
+      "refunds work",
+      "apply refund",
+      "resume",
+    ],
+    "cancelled, paid 0, refunded 1, shipped 0",
+  ],
   "a declined order is restarted": [
     {},
     ["decline charges", "approve", "charges work", ...AGAIN],

@@ -32,7 +32,7 @@ export interface Reports {
 }
 
 /** Waits until neither the workers nor the providers have work left. */
-type Settle = () => Promise<void>;
+export type Settle = () => Promise<void>;
 
 /** Once the faults have stopped: work through the dead letters, purge them, and restart the failed sagas. */
 export async function repair(world: World, settle: Settle): Promise<Reports> {
@@ -66,7 +66,7 @@ export async function repair(world: World, settle: Settle): Promise<Reports> {
   };
 }
 
-async function clearLetters(world: World, settle: Settle): Promise<void> {
+export async function clearLetters(world: World, settle: Settle): Promise<void> {
   for (
     let pass = 0;
     pass < PASSES_MAX && (await playOperator(world, world.orders, true));
@@ -242,7 +242,7 @@ async function payAgain(world: World, order: Order): Promise<void> {
     });
 }
 
-function act(
+export function act(
   { backend }: World,
   { saga, subject }: Order,
   action: InstanceAction,

@@ -43,7 +43,8 @@ import { isNotification } from "./round-scenario.ts";
 import { doubleClicksNeedNoOperator } from "./untimely-messages.ts";
 import { type Report, refusedMessages } from "./world.ts";
 
-const ALWAYS: readonly Rule[] = [
+/** The rules that hold at any time. */
+export const ALWAYS: readonly Rule[] = [
   everyEffectIsAccountedFor,
   resultsAreTrue,
   ledgerMatchesTheBooks,

@@ -8,6 +8,7 @@ import { PROJECT, type Release } from "./project.ts";
 import type { Request } from "./providers.ts";
 import { DELAY_TICKS_MAX, type Scenario, TICK_MS } from "./scenario.ts";
 import { findClaimViolations, sendClaim } from "./stray-events.ts";
+import { type Undos, undoCompletedOrders } from "./undo-orders.ts";
 import {
   type Backend,
   type Capacity,
@@ -38,6 +39,8 @@ export interface Run extends Reports {
    * the code of every version.
    */
   readonly healthyTicks: readonly number[];
+  /** Go on by undoing the completed orders. That adds to `requests` and `log`, so judge the run first. */
+  undoCompleted(): Promise<Undos>;
 }
 
 /**
@@ -129,6 +132,7 @@ export async function simulate(
     published,
     healthyTicks,
     handOvers,
+    undoCompleted: () => undoCompletedOrders(world, () => playUntilRest(DELAY_TICKS_MAX + 1)),
     claimViolations: claimViolations ?? [],
     requests: providers.requests,
     log: world.log,

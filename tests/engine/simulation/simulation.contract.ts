@@ -33,7 +33,7 @@ const SITUATIONS = [
   ...["applied", "undone", "resolved"].map((what) => `ledger declared ${what}`),
   ...["read-only assumed", "cancellation too late", "earlier attempt after the compensation"],
   ...["restart processed", "restart refused", "hidden effect adopted by a restart"],
-  ...["retry processed", "retry refused"],
+  ...["retry processed", "retry refused", "order undone", "undo refused"],
   ...["purged", "unknown_outcome kept by a purge"],
   ...["paused", "too_late", "pivot abandoned", "request sent again"],
   ...["continued after timeout", "continued after unknown"],
@@ -88,6 +88,10 @@ export function simulationContract(
           expect([...findViolations(run), ...findTimingViolations(run)]).toEqual([]);
           expect(run.claimViolations).toEqual([]);
           for (const situation of listSituations(run)) occurred.add(situation);
+          const { violations, undone, refused } = await run.undoCompleted();
+          expect(violations).toEqual([]);
+          if (undone > 0) occurred.add("order undone");
+          if (refused > 0) occurred.add("undo refused");
         }),
         { numRuns: scenarios },
       );

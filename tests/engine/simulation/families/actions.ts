@@ -132,6 +132,7 @@ function plainActions(member: Report, isFinal: boolean): readonly Action[] {
         : []),
     ]),
     of({ kind: "resume" }),
+    of({ kind: "undo" }),
     ...[...openCompensations(member).keys()].map((call) =>
       onInstance(member, "skip compensation", { kind: "skip", call }),
     ),

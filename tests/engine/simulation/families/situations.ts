@@ -10,7 +10,14 @@ export const OF_ANY_OPERATOR = [
     `${name} below`,
   ]),
   ...["kept", "undone"].flatMap((answer) => [`resolve ${answer}`, `skip compensation ${answer}`]),
-  ...["resolve no-effect", "restart at the root", "skip", "skip child", "migrate"],
+  ...[
+    "resolve no-effect",
+    "restart at the root",
+    "undo at the root",
+    "skip",
+    "skip child",
+    "migrate",
+  ],
   ...["stale action", "machine resumed", "advised pass-over", "doubled", "undone twice"],
   ...["command", "call"].flatMap((kind) => [
     `${kind} outlasted a restart`,
