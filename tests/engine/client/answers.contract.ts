@@ -68,7 +68,7 @@ const refused = (reason: string) => ({ code: "EVENT_REFUSED", reason });
 const TAKEN = { status: "taken" };
 const PENDING = { status: "pending" };
 
-/** What `send` and `cancel` answer, on any client. */
+/** What `send`, `cancel` and `undo` answer, on any client. */
 export function describeAnswers(name: string, setUp: () => AnswersSetup): void {
   describe(`the answers of ${name}`, () => {
     const started = async (machine: string, subject: string): Promise<AnswersSetup> => {
@@ -99,6 +99,17 @@ export function describeAnswers(name: string, setUp: () => AnswersSetup): void {
           refused("too_late"),
         );
       expect(await letters("late")).toEqual([]);
+    });
+
+    it("undoes a completed saga, and refuses to undo any other machine", async () => {
+      const { client, letters } = await started("booking", "undone");
+      for (const type of ["APPROVE", "PAID"]) await client.send("booking", "undone", { type });
+      await client.result("booking", "undone");
+      for (const _ of [1, 2]) expect(await client.undo("booking", "undone", WAIT)).toEqual(TAKEN);
+      await expect(client.result("booking", "undone")).rejects.toMatchObject({ reason: "cancelled" });
+      await client.start("door", "undone");
+      await expect(client.undo("door", "undone", WAIT)).rejects.toMatchObject(refused("unknown_event"));
+      expect(await letters("undone")).toEqual(["refused"]);
     });
 
     it("resolves the dead letter of a refused cancellation, each time that it is repeated", async () => {

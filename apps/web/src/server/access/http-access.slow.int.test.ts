@@ -53,6 +53,7 @@ const PROBES: Readonly<Record<string, Probe>> = {
       ["/start", 404],
       ["/events", 400],
       ["/cancel", 404],
+      ["/undo", 404],
       ["/steps/[step]", 404],
       ["/wake", 404],
       ["/watch", 404],

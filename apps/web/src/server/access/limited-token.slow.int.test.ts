@@ -121,7 +121,7 @@ describe("a token that is limited to machines or topics", () => {
     for (const machine of ["credit", "unknown"]) {
       for (const read of ["", "/result?timeoutMs=0", "/steps/pay?timeoutMs=0"])
         expect(await status(token, instance(machine, read))).toBe(403);
-      for (const write of ["/start", "/events", "/cancel", "/wake"])
+      for (const write of ["/start", "/events", "/cancel", "/undo", "/wake"])
         expect(await status(token, instance(machine, write), {})).toBe(403);
     }
     const listed = await (await query(token, "commandLine.instances", { limit: 10 })).text();
