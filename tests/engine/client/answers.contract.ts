@@ -106,9 +106,13 @@ export function describeAnswers(name: string, setUp: () => AnswersSetup): void {
       for (const type of ["APPROVE", "PAID"]) await client.send("booking", "undone", { type });
       await client.result("booking", "undone");
       for (const _ of [1, 2]) expect(await client.undo("booking", "undone", WAIT)).toEqual(TAKEN);
-      await expect(client.result("booking", "undone")).rejects.toMatchObject({ reason: "cancelled" });
+      await expect(client.result("booking", "undone")).rejects.toMatchObject({
+        reason: "cancelled",
+      });
       await client.start("door", "undone");
-      await expect(client.undo("door", "undone", WAIT)).rejects.toMatchObject(refused("unknown_event"));
+      await expect(client.undo("door", "undone", WAIT)).rejects.toMatchObject(
+        refused("unknown_event"),
+      );
       expect(await letters("undone")).toEqual(["refused"]);
     });
 
