@@ -476,6 +476,7 @@ export {
 } from "./stores/postgres/incidents/read-engine-facts.ts";
 export { type Incidents, readIncidents } from "./stores/postgres/incidents/read-incidents.ts";
 export { readChartTraits, readOutcomeTraits } from "./stores/postgres/instances/chart-traits.ts";
+export { resolveOvertakenOrders } from "./stores/postgres/incidents/resolve-orders.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
 export {
   BUDGET_START,

@@ -1,17 +1,24 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { promisify } from "node:util";
-import { type ChannelModel, type ConfirmChannel, connect } from "amqplib";
+import { type ChannelModel, type ConfirmChannel, connect, type Message } from "amqplib";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { checkReceivers } from "../../../apps/worker/src/services/doctor/check-receivers.ts";
 import type { Broker } from "../../../packages/core/src/brokers/broker.ts";
 import type { BrokerAddress } from "../../../packages/core/src/brokers/broker-address.ts";
+import {
+  type MonitoredBroker,
+  OPEN_MONITOR,
+} from "../../../packages/core/src/brokers/broker-monitor.ts";
 import { openGroupOffsets } from "../../../packages/core/src/brokers/kafka/group-offsets.ts";
 import { kafkaBroker } from "../../../packages/core/src/brokers/kafka/kafka-broker.ts";
 import { rabbitMqBroker } from "../../../packages/core/src/brokers/rabbitmq/rabbitmq-broker.ts";
 import { silentLogger } from "../../../packages/core/src/kernel/logger.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import type { ReceiverDefinition } from "../../../packages/core/src/projects/project.ts";
-import { whereIsMessage } from "../../../packages/core/src/receivers/receiver-state.ts";
+import {
+  stuckSinceOf,
+  whereIsMessage,
+} from "../../../packages/core/src/receivers/receiver-state.ts";
 import {
   newAddressText,
   receiverClause,
@@ -91,6 +98,7 @@ async function watch(
   return {
     project,
     doctor,
+    stateOf,
     says: (name: string, clause: string) =>
       expect.poll(async () => receiverClause(await stateOf(name)), WAIT).toBe(clause),
     finds: (name: string, storedAtMs: number, place: string) =>
@@ -197,6 +205,51 @@ describe.skipIf(hasNoRabbit)(
         );
       },
     );
+
+    it("counts a service that polls as a consumer, and a crashing one as no progress", async () => {
+      await Promise.all([declare("polled"), declare("crashing")]);
+      await send("crashing", 3);
+      const { says, stateOf } = await watch(brokerOf(), from, [
+        { name: "polled" },
+        { name: "crashing" },
+      ]);
+      await says("polled", "has no consumer");
+      await channel.get("polled");
+      await says("polled", "is polled, and has no backlog");
+
+      await expect
+        .poll(async () => (await stateOf("crashing")).reading?.stuckMs, WAIT)
+        .toBeGreaterThan(2_000);
+      const sinceMs = stuckSinceOf(await stateOf("crashing")) ?? expect.unreachable();
+      const crashing = await consume("crashing");
+      await expect
+        .poll(async () => (await stateOf("crashing")).reading?.hasConsumers, WAIT)
+        .toBe(true);
+      expect(stuckSinceOf(await stateOf("crashing"))).toBe(sinceMs);
+      await crashing.close();
+      const working = await consume("crashing");
+      await expect
+        .poll(async () => (await channel.checkQueue("crashing")).messageCount, WAIT)
+        .toBe(0);
+      working.ack({ fields: { deliveryTag: 1 } } as Message);
+      await expect.poll(async () => stuckSinceOf(await stateOf("crashing")), WAIT).toBeUndefined();
+    });
+
+    it("does not call a queue missing whose process has stopped", async () => {
+      await declare("halted");
+      const { says, stateOf } = await watch(brokerOf(), from, [{ name: "halted" }]);
+      await says("halted", "has no consumer");
+      // As when its node shuts down.
+      const queue = 'rabbit_misc:r(<<"/">>, queue, <<"halted">>)';
+      await rabbit.control(
+        "eval",
+        `{ok, Q} = rabbit_amqqueue:lookup(${queue}), gen_server:stop(amqqueue:get_pid(Q), shutdown, infinity).`,
+      );
+      const monitor = (brokerOf() as MonitoredBroker)[OPEN_MONITOR]?.("") ?? expect.unreachable();
+      cleanups.push(() => monitor.close());
+      await expect(monitor.count("halted", from)).rejects.toThrow("queue 'halted' is not running");
+      expect((await stateOf("halted")).unread?.reason).not.toBe("missing");
+    });
 
     it("does not call an unacknowledged message consumed without the management API", async () => {
       await declare("held");

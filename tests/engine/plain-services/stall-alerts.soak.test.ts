@@ -28,7 +28,10 @@ describe("a healthy month", SLOW, () => {
     const to = from + 28 * DAY;
     const world = shop({ seed, perDay, from, to, ...MONTHS[name] });
     const changes = watchShop(world, { from, to, tickMs: 10 * MINUTE });
-    expect(at("page", changes)).toEqual([]);
+    // A queue that has had a consumer pages when it is first left without one, even if it will be every night.
+    const isFirstClosing = (one: Change): boolean =>
+      MONTHS[name]?.sleeps === true && one.service === "warehouse" && one.at < from + DAY;
+    expect(at("page", changes).filter((one) => !isFirstClosing(one))).toEqual([]);
     if (name !== "with daily restarts") return;
     expect(at("warning", changes).filter((one) => one.at > from + 8 * DAY)).toEqual([]);
   });
@@ -56,6 +59,7 @@ describe("an outage", SLOW, () => {
     // service, orders per day, days observed before, hours down, minutes to the page at most
     ["orders", 1_000, 21, 1 / 3, 11],
     ["orders", 1_000, 1.1, 10, 11],
+    ["orders", 1_000, 1 / 24, 10, 11],
     ["orders", 50, 21, 10, 90],
     ["payments", 1_000, 21, 10, 15],
     ["payments", 50, 21, 10, 120],
@@ -87,11 +91,8 @@ describe("an outage", SLOW, () => {
     expect(page?.at).toBeLessThan(START + 2 * HOUR);
   });
 
-  it.each([
-    ["on the first day", 1 / 24, false],
-    ["if the broker sees nothing wrong", 21, true],
-  ])("only warns %s", (_name, days, isSilent) => {
-    const changes = watch(1_000, days, { ...TEN_HOURS, isSilent });
+  it("only warns if the broker sees nothing wrong", () => {
+    const changes = watch(1_000, 21, { ...TEN_HOURS, isSilent: true });
     expect(at("warning", changes)[0]?.at).toBeLessThan(START + 20 * MINUTE);
     expect(at("page", changes)).toEqual([]);
   });

@@ -5,6 +5,7 @@ import type { ObserverDefinition } from "../../../packages/core/src/projects/pro
 import { addListing } from "../../../packages/core/src/receivers/new-addresses.ts";
 import { planErasure } from "../../../packages/core/src/stores/postgres/erasure/plan-erasure.ts";
 import { runErasure } from "../../../packages/core/src/stores/postgres/erasure/run-erasure.ts";
+import { judgeStalls } from "../../../packages/core/src/stores/postgres/incidents/judge-stalls.ts";
 import {
   claimSurvey,
   storeSurvey,
@@ -218,7 +219,7 @@ it("leaves an order at its step, however and however often its message is retrie
   expect(await quietAfter("placed")).toMatchObject({ count: 25 });
   for (const { subject } of failing.slice(0, ways.length))
     expect((await diagnosisOf(subject))?.summary).toMatch(
-      /^Last seen: placed\. .* picked usually follows/,
+      / has been quiet .* since placed; picked usually follows/,
     );
 
   const recovered = withData({ subject: "order-41", type: "picked", atMs: NOW_MS - HOUR });
@@ -338,7 +339,7 @@ describe("compareBy", () => {
       { subject: "order-101" },
     ]);
     expect((await diagnosisOf("order-100"))?.summary).toContain("has been quiet");
-    expect((await diagnosisOf("order-81"))?.summary).toContain("Usually nothing follows");
+    expect((await diagnosisOf("order-81"))?.summary).toContain("usually nothing follows");
   });
 
   it("stores no value, and still compares orders if each has its own", async () => {
@@ -354,10 +355,15 @@ describe("compareBy", () => {
 
 describe("the diagnosis of a stalled order", () => {
   const USUAL = "picked usually follows within 2 s.";
-  const report = async (address: string, backlog: number, hasConsumers: boolean) => {
+  const report = async (address: string, backlog: number, hasConsumers: boolean, agoMs = 0) => {
     const claim = await claimReceiver(sql, { project: "shop", topic: "bus", address }, -1);
     const counts = { backlog, hasConsumers, isComplete: true };
-    if (claim) await recordReceiverSample(sql, claim, { broker: "kafka", counts });
+    if (claim)
+      await recordReceiverSample(
+        sql,
+        { ...claim, atMs: claim.atMs - agoMs },
+        { broker: "kafka", counts },
+      );
   };
   beforeEach(async () => {
     await register({ types: ["placed", "paid", "picked"] });
@@ -365,51 +371,67 @@ describe("the diagnosis of a stalled order", () => {
     await index();
   });
 
-  it("begins with the receiver that has no consumer, which confirms the stall", async () => {
+  it("lists the candidates, and then names the receiver that has lost its consumer", async () => {
     expect((await diagnosisOf("order-42"))?.summary).toMatch(
-      /only as possibly quiet.* It was sent to inventory_queue, which has not been read/,
+      `order-42 has been quiet for 4 h, since paid; ${USUAL} The cause may be inventory_queue, which has not been read from the broker, or audit, which`,
     );
     expect((await quietAfter("paid"))?.usually.isUnconfirmed).toBe(true);
+    await report("inventory_queue", 0, true, MINUTE);
     await report("inventory_queue", 12, false);
-    await report("audit", 114, false);
+    await report("audit", 0, true);
     const fact =
-      "12 orders are waiting for inventory_queue, which has no consumer. order-42 has waited there since paid, 4 h ago.";
-    expect(await diagnosisOf("order-42")).toMatchObject({
-      lead: fact,
-      summary: `${fact} ${USUAL} Seen: placed from shop, and paid from shop.`,
-    });
+      "order-42 (paid, 4 h ago) and 11 other orders are waiting for inventory_queue, which has no consumer.";
+    expect(await diagnosisOf("order-42")).toMatchObject({ lead: fact, summary: fact });
     const group = await quietAfter("paid");
     expect(group).toMatchObject({ count: 12, receivers: [{ address: "inventory_queue" }] });
     expect(group?.usually.isUnconfirmed).toBeUndefined();
-    expect((await diagnosisOf("order-7"))?.summary).toMatch(
-      /^The last message for order-7 waits in audit, .* Usually nothing follows/,
-    );
   });
 
-  it("lists the orders whose last message waits in a stuck queue", async () => {
-    expect((await listQuietOrders(sql)).possible).toEqual([]);
+  it("names neither of two receivers that have stopped together, and counts no finished order", async () => {
+    await report("inventory_queue", 12, false);
     await report("audit", 114, false);
-    expect((await listQuietOrders(sql)).possible).toMatchObject([
-      {
-        isQueued: true,
-        usually: { after: { event: "picked" } },
-        receivers: [{ address: "audit" }],
-      },
-    ]);
+    expect((await diagnosisOf("order-42"))?.summary).toMatch(
+      /waiting for inventory_queue, which has no consumer, or audit, which has no consumer\.$/,
+    );
+    expect((await diagnosisOf("order-7"))?.summary).not.toContain("audit");
+    await judgeStalls(sql);
+    expect(await listQuietOrders(sql)).toMatchObject({ groups: [{ count: 12 }], possible: [] });
   });
 
-  it("does not date a wait from an event that the receiver does not get", async () => {
+  it("counts no cancelled order, although its message waits in the stuck queue", async () => {
+    const receivers = [{ name: "warehouse", topic: "bus", types: ["paid", "cancelled"] }];
+    const observers = [{ name: "shop", topic: "bus" }];
+    await registerProject(sql, defineProject({ name: "shop", observers, receivers }));
+    await store(ordersOf([60, 7], "placed cancelled"));
+    await index();
+    await report("warehouse", 0, true, MINUTE);
+    await report("warehouse", 14, false);
+    await judgeStalls(sql);
+    expect(await listQuietOrders(sql)).toMatchObject({
+      groups: [{ count: 12, stall: { isInQueue: true } }],
+      possible: [],
+    });
+    expect((await diagnosisOf("order-66"))?.summary).not.toContain("warehouse");
+  });
+
+  it("names a receiver of an earlier event if it sends the next one", async () => {
     const receivers = [{ name: "shop", topic: "bus", types: ["placed"], queue: "early_queue" }];
     const observers = [{ name: "shop", topic: "bus" }];
     await registerProject(sql, defineProject({ name: "shop", observers, receivers }));
     await index();
     await report("early_queue", 12, false);
     expect((await diagnosisOf("order-42"))?.lead).toMatch(
-      /waiting for early_queue.* order-42 has had no event since paid, 4 h ago/,
+      /^order-42 \(paid, 4 h ago\) .* waiting for early_queue/,
     );
   });
 
   it("says that the message was consumed, and names a new topic", async () => {
+    const receivers = [
+      { name: "warehouse", topic: "bus", types: ["paid"], queue: "inventory_queue" },
+    ];
+    const observers = [{ name: "shop", topic: "bus" }];
+    await registerProject(sql, defineProject({ name: "shop", observers, receivers }));
+    await index();
     await report("inventory_queue", 0, true);
     const claim = await claimSurvey(sql, { project: "shop", broker: "kafka" }, 0);
     const listing = { atMs: Date.now(), topics: ["bus", "other"] };
@@ -422,7 +444,7 @@ describe("the diagnosis of a stalled order", () => {
       );
     const { summary, lead } = (await diagnosisOf("order-42")) ?? {};
     expect(lead).toMatch(
-      /^The message for order-42 was consumed from inventory_queue, .* and nothing followed\./,
+      /^order-42 has been quiet for 4 h, since paid, and its message was consumed from inventory_queue/,
     );
     expect(summary).toMatch(/new and not observed: topic 'stock.v2'\.$/);
     expect((await listQuietOrders(sql)).newAddresses).toHaveLength(1);
@@ -436,7 +458,7 @@ describe("the diagnosis of a stalled order", () => {
     ]);
     await index();
     expect((await diagnosisOf("order-90"))?.summary).toMatch(
-      /^Seen: placed from shop, and declined from shop\. order-90 has been quiet .* cancelled usually follows/,
+      /^order-90 has been quiet .* since declined; cancelled usually follows/,
     );
   });
 });

@@ -1,8 +1,10 @@
 // Runs the incident rule over a generated shop. Each verdict uses only what was known at its time.
 
+import { findCulprit } from "../../../packages/core/src/operations/diagnosis/culprit.ts";
 import {
   hasOpeningHours,
   isDue,
+  isExpectedToGoOn,
   summarizeStep,
   type UsualStep,
 } from "../../../packages/core/src/operations/diagnosis/usual-step.ts";
@@ -103,13 +105,30 @@ function stepAt(
     .reverse()
     .map(({ at, leftAt }) => ({ atMs: at, storedAtMs: at, isWaiting: leftAt > now }));
   const eventOf = (event: string) => ({ event, topic: "bus", service: undefined });
+  const arrived = countWhile(step.visits, ({ at }) => at <= now);
+  let passed = arrived - 1;
+  while (passed >= 0 && (step.visits[passed]?.leftAt ?? 0) > now) passed--;
+  const facts = {
+    ...{ due: { newest }, trigger: eventOf(step.type), passedAtMs: step.visits[passed]?.at },
+    summary: { usual, firstMs: step.visits[0]?.at ?? now, isEnd: false },
+    firstWaiting: step.visits
+      .slice(passed + 1, Math.min(arrived, passed + 41))
+      .map(({ at }) => ({ atMs: at, storedAtMs: at })),
+    types: step.path.split(" ").map(eventOf),
+    next: gone?.next ? [eventOf(gone.next)] : [],
+  };
+  const quiet: number[] = [];
+  for (let no = Math.max(0, end - 200); isExpectedToGoOn(usual) && no < end; no++)
+    if ((step.visits[no]?.leftAt ?? 0) > now) quiet.push(no);
   return [
     {
-      ...{ id: step.kind + step.path, due: { newest }, receivers: [receiver], quiet: 0 },
+      ...{ ...facts, id: step.kind + step.path, culprit: findCulprit(facts, [receiver]) },
       ...{ share: usual?.share, sinceMs: usual?.sinceMs, after: eventOf(step.type) },
-      types: step.path.split(" ").map(eventOf),
-      next: gone?.next ? [eventOf(gone.next)] : [],
       hasOpeningHours: usual !== undefined && hasOpeningHours(usual, now),
+      quietGaps: quiet.map((no, at) => ({
+        atMs: step.visits[no]?.at ?? 0,
+        gap: no - (quiet[at - 1] ?? no),
+      })),
     },
   ];
 }

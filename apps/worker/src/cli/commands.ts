@@ -36,6 +36,7 @@ import { instancesFailures } from "./commands/instances-failures.ts";
 import { instancesRetries } from "./commands/instances-retries.ts";
 import { instancesSelect } from "./commands/instances-select.ts";
 import { migrate } from "./commands/migrate.ts";
+import { ordersResolve } from "./commands/orders.ts";
 import { outboxStats } from "./commands/outbox.ts";
 import { outboxLetters } from "./commands/outbox-letters.ts";
 import { projectCheck } from "./commands/project.ts";
@@ -125,6 +126,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   "feeds list": feedsList,
   "feeds move": feedsMove,
   "feeds delete": feedsDelete,
+  "orders resolve": ordersResolve,
   "outbox stats": outboxStats,
   "outbox dead-letters": outboxLetters,
   "retention purge": retentionPurge,

@@ -53,6 +53,7 @@ export interface AwaitedService extends StoredWait {
 
 /** A stall of observed orders, as the incident list shows it. */
 export interface ListedStall extends Omit<Stall, "steps"> {
+  readonly count: number;
   readonly ageMs: number;
   /** The projects that observe its topic. */
   readonly projects: readonly string[];

@@ -1,6 +1,7 @@
 import { packageIn, withoutPackage } from "../operations/diagnosis/short-types.ts";
 import { spanText } from "../operations/diagnosis/usually-text.ts";
-import { receiverText } from "../receivers/receiver-text.ts";
+import type { ReceiverState } from "../receivers/receiver-state.ts";
+import { candidatesText } from "../receivers/receiver-text.ts";
 import type { EngineFacts, ListedStall } from "./engine-facts.ts";
 import type { EngineProblem } from "./engine-problem.ts";
 
@@ -19,39 +20,60 @@ export function stalledOrders({ stalls = [] }: EngineFacts): EngineProblem[] {
       place: receiver
         ? `receiver ${receiver.name}`
         : `orders after ${[after.service, after.event].filter(Boolean).join(" › ")}`,
-      link: { label: "Quiet orders", path: "/choreography?quiet=1" },
-      owners: [...stall.projects, receiver?.name, after.service, after.topic].flatMap(
-        (name) => name ?? [],
-      ),
+      link: {
+        label: "Quiet orders",
+        path: `/choreography?quiet=1&stall=${encodeURIComponent(key)}`,
+      },
+      owners: [
+        ...stall.projects,
+        ...receiversOf(stall).map(({ name }) => name),
+        after.service,
+        after.topic,
+      ].flatMap((name) => name ?? []),
       harm: HARM_OF_LEVEL[level],
-      action: actionOf(stall),
+      action: actionOf(shown),
     };
   });
 }
 
-function headlineOf({ count, receiver, isInQueue, after, hasOpeningHours }: ListedStall): string {
-  const orders = `${count.toLocaleString("en-US")} ${count === 1 ? "order is" : "orders are"}`;
-  if (receiver && isInQueue) return `${orders} waiting for ${receiverText(receiver)}.`;
-  return `${orders} ${hasOpeningHours ? "" : "possibly "}quiet after ${after.event}.`;
+function receiversOf({ receiver, candidates = [] }: ListedStall): readonly ReceiverState[] {
+  return receiver ? [receiver] : candidates;
+}
+
+function headlineOf(stall: ListedStall): string {
+  const { count, receiver, isInQueue, isOvertaken, after, hasOpeningHours } = stall;
+  const orders = `${count.toLocaleString("en-US")} ${count === 1 ? "order" : "orders"}`;
+  const are = `${orders} ${count === 1 ? "is" : "are"}`;
+  if (isInQueue) return `${are} waiting for ${candidatesText(receiversOf(stall))}.`;
+  if (!isOvertaken)
+    return `${are} ${hasOpeningHours ? "" : "possibly "}quiet after ${after.event}.`;
+  // A later message of the same queue has been handled, so theirs have left it.
+  const consumed = receiver ? `, which was consumed from ${receiver.address}` : "";
+  return `${orders} reached ${after.event}${consumed}, and nothing followed, although later orders went on.`;
 }
 
 function evidenceOf(stall: ListedStall): string {
-  const { receiver, isInQueue, after, next, usualMs, hasOpeningHours } = stall;
+  const { receiver, isInQueue, isOvertaken, after, next, usualMs, hasOpeningHours } = stall;
+  const named = isInQueue || (isOvertaken && receiver) ? [] : receiversOf(stall);
   return [
     next && usualMs !== undefined
       ? `${next.event} usually follows ${after.event} within ${spanText(usualMs, Math.ceil)}.`
       : `The last event was ${after.event}.`,
-    !isInQueue && receiver && `That event goes to ${receiverText(receiver)}.`,
-    !isInQueue && !hasOpeningHours && "Opening hours are not known until a week has been observed.",
+    named.length > 0 &&
+      `${receiver ? "That event goes to" : "The cause may be"} ${candidatesText(named)}.`,
+    !(isInQueue || isOvertaken || hasOpeningHours) &&
+      "Opening hours are not known until a week has been observed.",
   ]
     .filter(Boolean)
     .join(" ");
 }
 
-function actionOf({ receiver, isInQueue, next }: ListedStall): string {
+function actionOf({ receiver, isInQueue, isOvertaken, next }: ListedStall): string {
+  if (isOvertaken)
+    return "Send their messages again, or resolve them under Quiet orders or with 'sagascope orders resolve'.";
   if (!receiver || !isInQueue)
     return `Check the service that sends ${next?.event ?? "the next event"}: its log, and its dead letters.`;
   return receiver.reading?.noConsumerMs === undefined
-    ? `Check whether the consumers of ${receiver.address} hang or are too few.`
+    ? `Check whether the consumers of ${receiver.address} hang, crash or are too few.`
     : `Start the service that ${receiver.broker === "kafka" ? "has the consumer group" : "consumes"} ${receiver.address}. If it has been retired, remove its receiver.`;
 }

@@ -46,6 +46,9 @@ export interface ReceiverCounts {
   readonly hasConsumers: boolean | undefined;
   /** Undefined if the broker does not count them. */
   readonly consumers?: number | undefined;
+  /** Running totals of acknowledged messages, and of `basic.get` requests. Only RabbitMQ's management API has them. */
+  readonly acks?: number | undefined;
+  readonly polls?: number | undefined;
   /** For each partition, the group's next offset and the partition's end. */
   readonly offsets?: Readonly<Record<string, readonly [next: number, end: number]>> | undefined;
 }

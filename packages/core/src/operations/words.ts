@@ -21,7 +21,7 @@ export {
 export { plural } from "../kernel/plural.ts";
 export { entryLabel } from "../ledger/ledger-standing.ts";
 export { advisedStepOf } from "./diagnosis/advised-step.ts";
-export { awaitedReceivers } from "./diagnosis/awaited-receivers.ts";
+export { declaredReceivers } from "./diagnosis/culprit.ts";
 export {
   cancellationNote,
   causesText,
@@ -475,4 +475,4 @@ export function actionName<Kind extends string>(kind: Kind): Exclude<Kind, "canc
 export function ambiguousCancelText(prefix: string): string {
   return `'${prefix}cancel' does not exist: use '${prefix}compensate' to undo the completed steps, as client.cancel does, or '${prefix}terminate' to stop without undoing them`;
 }
-export { receiverText } from "../receivers/receiver-text.ts";
+export { candidatesText } from "../receivers/receiver-text.ts";

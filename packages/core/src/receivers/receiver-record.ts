@@ -22,6 +22,10 @@ export interface StoredReading extends ReceiverCounts {
   readonly rise?: Rise | undefined;
   /** The current stoppage, and how much of it is counted in `days`. */
   readonly stuck?: { readonly sinceMs: number; readonly watchedMs: number } | undefined;
+  /** The latest reading without a consumer, if no progress has been seen since. */
+  readonly stoppedAtMs?: number | undefined;
+  /** The latest reading by which the queue had been polled with `basic.get` again. */
+  readonly polledAtMs?: number | undefined;
   /** When the backlog was last 0. */
   readonly emptyAtMs?: number | undefined;
   /** Every message that the broker had at this time has been acknowledged. */
@@ -51,6 +55,10 @@ const GROWING_AFTER_MS = 2 * MINUTE_MS;
 const DIP_MAX = 0.1;
 /** A stoppage that is seen before and after a restart of the workers is one stoppage. */
 const STOPPAGE_GAP_MAX_MS = 15 * MINUTE_MS;
+/** A consumer that crashes lowers the backlog by what it prefetches, but not for this long. */
+const RECOVERED_AFTER_MS = 2 * MINUTE_MS;
+/** A service that polls its queue counts as a consumer for this long after each poll. */
+const POLL_GAP_MAX_MS = 2 * MINUTE_MS;
 const DAYS_KEPT = 28;
 
 /** The record after an attempt that began at `atMs`. */
@@ -72,16 +80,24 @@ export function addSample(
   const watchedMs = previous === undefined ? 0 : gapMs;
 
   const cleared = clearedOf(earlier, counts, atMs);
-  const keepsUp = cleared.clearedAtMs !== undefined && atMs - cleared.clearedAtMs <= STALE_MS;
+  const keepsUp =
+    (cleared.clearedAtMs !== undefined && atMs - cleared.clearedAtMs <= STALE_MS) ||
+    (counts.acks ?? 0) - (previous?.acks ?? Infinity) >= counts.backlog;
+  const hasPolled = previous !== undefined && (counts.polls ?? 0) > (previous.polls ?? 0);
+  const polledAtMs = hasPolled ? atMs : earlier?.polledAtMs;
+  const isPolled = polledAtMs !== undefined && atMs - polledAtMs <= POLL_GAP_MAX_MS;
   const noConsumerSinceMs =
-    counts.hasConsumers === false
+    counts.hasConsumers === false && !isPolled
       ? hasAdvanced(previous, counts)
         ? atMs
         : (previous?.noConsumerSinceMs ?? atMs)
       : undefined;
+  const isStillStopped = previous !== undefined && hasNoProgress(previous, counts, atMs);
+  const stoppedAtMs =
+    noConsumerSinceMs !== undefined ? atMs : isStillStopped ? previous.stoppedAtMs : undefined;
   const rise =
     keepsUp && hasAdvanced(previous, counts) ? undefined : riseOf(previous, counts, atMs);
-  const stuckSinceMs = noConsumerSinceMs ?? growingSinceOf({ rise, atMs });
+  const stuckSinceMs = noConsumerSinceMs ?? stoppedAtMs ?? growingSinceOf({ rise, atMs });
   const ongoing = gapMs <= STOPPAGE_GAP_MAX_MS ? earlier?.stuck : undefined;
   const isOngoing =
     ongoing !== undefined &&
@@ -99,13 +115,17 @@ export function addSample(
     broker,
     atMs,
     last: {
+      // The totals are missing while the management API is down, and must not seem to jump when it is back.
+      ...{ acks: earlier?.acks, polls: earlier?.polls },
       ...counts,
       ...cleared,
       atMs,
       noConsumerSinceMs,
       rise,
       stuck,
-      emptyAtMs: counts.backlog === 0 ? atMs : earlier?.emptyAtMs,
+      stoppedAtMs,
+      polledAtMs,
+      emptyAtMs: counts.backlog === 0 && !isStillStopped ? atMs : earlier?.emptyAtMs,
     },
     watchedSinceMs: before?.watchedSinceMs ?? atMs,
     days: [
@@ -141,11 +161,23 @@ function riseOf(
   return isDip ? rise : undefined;
 }
 
-/** Whether the group has committed since the earlier reading, which proves that it had a consumer. */
+/** Whether a receiver that has stopped with a backlog is still stopped, even if a consumer has connected, as in a crash loop. */
+function hasNoProgress(previous: StoredReading, counts: ReceiverCounts, atMs: number): boolean {
+  const { stoppedAtMs, emptyAtMs } = previous;
+  if (stoppedAtMs === undefined || emptyAtMs === previous.atMs) return false;
+  if (counts.backlog === 0 && (counts.isComplete || counts.hasConsumers === false)) return false;
+  if (hasAdvanced(previous, counts)) return false;
+  return (
+    atMs - stoppedAtMs < RECOVERED_AFTER_MS || (counts.acks !== undefined && counts.backlog > 0)
+  );
+}
+
+/** Whether a message has been acknowledged or committed since the earlier reading, which proves that there was a consumer. */
 function hasAdvanced(
   earlier: StoredReading | undefined,
-  { offsets = {} }: ReceiverCounts,
+  { offsets = {}, acks = 0 }: ReceiverCounts,
 ): boolean {
+  if (acks > (earlier?.acks ?? acks)) return true;
   return Object.entries(offsets).some(
     ([key, [next]]) => next > (earlier?.offsets?.[key]?.[0] ?? next),
   );

@@ -105,6 +105,64 @@ describe("a receiver's state", () => {
     expect(queue.text()).toBe("stock, which has 1 consumer and a backlog of 988 messages");
   });
 
+  it.each([
+    [
+      "without",
+      { backlog: 5, isComplete: false },
+      { backlog: 5, isComplete: false },
+      2 * MINUTE_MS,
+    ],
+    ["with", { backlog: 15, acks: 7 }, { backlog: 15, acks: 8 }, READ_MS],
+  ])(
+    "keeps an outage's start through a crash loop %s the management API",
+    (_, crashing, working, recoveryMs) => {
+      const queue = watch();
+      const read = (
+        forMs: number,
+        hasConsumers: boolean,
+        counts: Omit<ReceiverCounts, "hasConsumers" | "isComplete">,
+      ) => {
+        for (let ms = 0; ms < forMs; ms += READ_MS)
+          queue.add({ counts: { isComplete: true, ...counts, hasConsumers } });
+      };
+      const stopped = { ...crashing, backlog: 15 };
+      read(READ_MS, false, stopped);
+      for (let no = 0; no < 5; no += 1) {
+        read(MINUTE_MS, false, stopped);
+        read(MINUTE_MS, true, crashing);
+      }
+      expect(isStuck(queue.state())).toBe(true);
+      expect(queue.text()).toBe(
+        "stock, which has a consumer again, but has shown no progress for 10 min",
+      );
+      read(READ_MS, false, stopped);
+      read(recoveryMs, true, working);
+      expect(isStuck(queue.state())).toBe(false);
+    },
+  );
+
+  it("takes a service that polls for a consumer, until it stops", () => {
+    const queue = watch();
+    const read = (polls: number) =>
+      queue.add({ counts: { backlog: 0, isComplete: true, hasConsumers: false, acks: 0, polls } });
+    for (let no = 0; no < 40; no += 1) read(Math.ceil(no / 4));
+    expect(queue.text()).toBe("stock, which is polled, and has no backlog");
+    expect(queue.state().stuckShare).toBe(0);
+    for (let no = 0; no < 8; no += 1) read(10);
+    expect(isStuck(queue.state())).toBe(true);
+  });
+
+  it("is not stuck while a service acknowledges more than its steady backlog", () => {
+    const queue = watch();
+    for (let no = 0; no < 40; no += 1) {
+      const totals = { acks: 15 * no, polls: 15 * no };
+      queue.add({
+        counts: { backlog: Math.min(no, 1), isComplete: true, hasConsumers: false, ...totals },
+      });
+    }
+    expect([isStuck(queue.state()), queue.state().stuckShare]).toEqual([false, 0]);
+  });
+
   it("is rarely stuck, and never for ten minutes, while a healthy backlog fluctuates for a day", () => {
     for (const max of [3, 40, 2_000]) {
       const queue = watch();

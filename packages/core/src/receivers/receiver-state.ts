@@ -13,6 +13,10 @@ export interface ReceiverReading
     "atMs" | "backlog" | "consumers" | "hasConsumers" | "emptyAtMs" | "clearedAtMs"
   > {
   readonly noConsumerMs?: number | undefined;
+  /** For how long it has made no progress since it lost its consumers, even if one has connected again. */
+  readonly stoppedMs?: number | undefined;
+  /** Set if a service polls the queue with `basic.get`. */
+  readonly isPolled?: true;
   readonly growingMs?: number | undefined;
   /** The backlog before it began to grow. */
   readonly grownFrom?: number | undefined;
@@ -74,15 +78,32 @@ function readingOf(last: StoredReading): ReceiverReading {
     emptyAtMs,
     clearedAtMs,
     noConsumerMs: since(last.noConsumerSinceMs),
+    stoppedMs: last.stoppedAtMs === undefined ? undefined : since(last.stuck?.sinceMs),
+    ...(hasConsumers === false && last.noConsumerSinceMs === undefined && { isPolled: true }),
     growingMs,
     grownFrom: growingMs === undefined ? undefined : last.rise?.from,
     stuckMs: since(last.stuck?.sinceMs) ?? 0,
   };
 }
 
-/** Whether the broker now reports no consumer or a growing backlog. */
+/** Whether the broker now reports no consumer, no progress since it had none, or a growing backlog. */
 export function isStuck({ reading }: Pick<ReceiverState, "reading">): boolean {
-  return (reading?.noConsumerMs ?? reading?.growingMs) !== undefined;
+  return (reading?.noConsumerMs ?? reading?.stoppedMs ?? reading?.growingMs) !== undefined;
+}
+
+/** When a stuck receiver's stoppage began. */
+export function stuckSinceOf(receiver: ReceiverState): number | undefined {
+  const { reading } = receiver;
+  return reading && isStuck(receiver) ? reading.atMs - reading.stuckMs : undefined;
+}
+
+/** Whether a worker has seen the receiver work, before any current stoppage. */
+export function hasWorked({ watchedMs, stuckShare }: ReceiverState): boolean {
+  return watchedMs > 0 && stuckShare < 1;
+}
+
+export function receiverKeyOf({ project, name }: ReceiverState): string {
+  return JSON.stringify(["receiver", project, name]);
 }
 
 /**

@@ -3,11 +3,20 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from "../kernel/time-units.ts";
 import type { NewAddress } from "./new-addresses.ts";
 import type { ReceiverReading, ReceiverState } from "./receiver-state.ts";
 
+const CANDIDATES_MAX = 3;
+
 type Worded = Pick<ReceiverState, "address" | "broker" | "reading" | "unread">;
 
 /** Such as "inventory_queue, which has had no consumer for 14 min". */
 export function receiverText(state: Worded): string {
   return `${state.address}, which ${receiverClause(state)}`;
+}
+
+/** The culprit, or the candidates, such as "stock, which has no consumer, or mailer, which has 1 consumer and no backlog". */
+export function candidatesText(states: readonly Worded[]): string {
+  const more = states.length - CANDIDATES_MAX;
+  const texts = states.slice(0, CANDIDATES_MAX).map(receiverText);
+  return [...texts, ...(more > 0 ? [plural(more, "other receiver")] : [])].join(", or ");
 }
 
 /** What follows a receiver's name, such as "has had no consumer for 14 min". */
@@ -33,15 +42,18 @@ export function receiverClause({ reading, unread, broker }: Worded): string {
 
 function readingClause(reading: ReceiverReading): string {
   const { backlog, consumers, hasConsumers, noConsumerMs, growingMs, grownFrom } = reading;
+  const { stoppedMs, isPolled } = reading;
   if (noConsumerMs !== undefined)
     return noConsumerMs < MINUTE_MS
       ? "has no consumer"
       : `has had no consumer for ${spanText(noConsumerMs)}`;
+  if (stoppedMs !== undefined && stoppedMs >= MINUTE_MS)
+    return `has a consumer again, but has shown no progress for ${spanText(stoppedMs)}`;
   const messages = plural(backlog, "message");
   if (growingMs !== undefined)
     return `has a backlog that has grown from ${grownFrom} to ${messages} in ${spanText(growingMs)}`;
   const waiting = backlog === 0 ? "no backlog" : `a backlog of ${messages}`;
-  if (!hasConsumers) return `has ${waiting}`;
+  if (!hasConsumers) return `${isPolled ? "is polled, and " : ""}has ${waiting}`;
   return `has ${consumers === undefined ? "a consumer" : plural(consumers, "consumer")} and ${waiting}`;
 }
 

@@ -28,6 +28,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   "feed forget": "delete a feed",
   "feed move": "move a feed",
   note: "add a note to an instance",
+  "orders.resolve": "resolve overtaken orders",
   "replay-job": "run a bulk job",
   reseal: "reseal",
   "accept-key-loss": "accept the loss of a seal key",

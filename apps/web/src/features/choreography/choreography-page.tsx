@@ -35,7 +35,7 @@ const REFRESH_MS = 2_000; // counts over a day do not need faster updates
 /** The map of machines and named services, or the process of observed orders, and one subject's path on it. */
 export function ChoreographyPage() {
   const trpc = useTRPC();
-  const { subject, machineId, drawing, focus, showsQuiet, setShowsQuiet } = useMapUrl();
+  const { subject, machineId, drawing, focus, showsQuiet, stallKey, setShowsQuiet } = useMapUrl();
   useEffect(prepareElk, []);
   const map = useLiveQuery(
     trpc.choreography.get.queryOptions(undefined, { placeholderData: (old) => old }),
@@ -80,7 +80,9 @@ export function ChoreographyPage() {
       consequence="Orders may still have stalled."
       rows={3}
     >
-      {(found) => <QuietCard quiet={found} onClose={() => setShowsQuiet(false)} />}
+      {(found) => (
+        <QuietCard quiet={found} stallKey={stallKey} onClose={() => setShowsQuiet(false)} />
+      )}
     </QueryView>
   );
   return (

@@ -21,6 +21,8 @@ interface MapUrl {
   readonly showsFindings: boolean;
   /** Whether the user has opened or closed the quiet orders. */
   readonly showsQuiet: boolean | undefined;
+  /** The key of the incident whose orders alone are listed. */
+  readonly stallKey: string | undefined;
   readonly setShowsQuiet: (isShown: boolean) => void;
   readonly setView: (view: MapUrl["view"]) => void;
   /** Replaces the focus. The subject and its machine stay unless the target has one; an empty one removes it. */
@@ -53,7 +55,8 @@ export function useMapUrl(): MapUrl {
     machineId,
     showsFindings,
     showsQuiet: quiet === undefined ? undefined : quiet !== "0",
-    setShowsQuiet: (isShown) => url.set({ quiet: Number(isShown) }),
+    stallKey: url.get("stall"),
+    setShowsQuiet: (isShown) => url.set({ quiet: Number(isShown), stall: undefined }),
     setView: (view) => url.set({ view: view === "map" ? undefined : view }),
     look: (target) =>
       url.set(

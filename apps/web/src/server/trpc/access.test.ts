@@ -65,6 +65,7 @@ const ACCESS: Readonly<Record<string, Permission | "self" | "anyone">> = {
   "choreography.path": "view",
   "choreography.process": "view",
   "choreography.quiet": "view",
+  "choreography.resolveOrders": "resolve",
   "choreography.inProgress": "view",
   "commandLine.charts": "view",
   "commandLine.feedHolders": "view",

@@ -66,9 +66,9 @@ beforeAll(async () => {
 afterEach(() => database.prisma.worker.deleteMany());
 afterAll(() => database.drop());
 
-const SEEN = "Seen: order.placed from shop, and payment.captured from cashier.";
-const QUIET =
-  "order-42 has been quiet for 3 h, since payment.captured, but opening hours are not known yet. stock.picked (40) or order.cancelled (1) usually follows within 37 s. This counts only as possibly quiet: the step has been observed for less than a week, so its service may just be closed.";
+const FACT =
+  "order-42 has been quiet for 3 h, since payment.captured; stock.picked (40) or order.cancelled (1) usually follows within 37 s.";
+const QUIET = `${FACT} The step has been observed for less than a week, so its service may just be closed.`;
 
 const reportIntake = (report: object) =>
   seedWorker(database.prisma, {
@@ -86,19 +86,19 @@ describe("the diagnosis", () => {
   it("says what usually follows, with the status and exit code of any observed order", async () => {
     expect(await diagnosisOf(42)).toMatchObject({
       status: "unknown",
-      summary: `${SEEN} ${QUIET}`,
+      summary: QUIET,
       causes: [{ problem: { kind: "last-seen", usually: { verdict: "quiet" } } }],
     });
     const path = await viewer().choreography.path({ subject: "order-42" });
     expect(path.diagnosis?.summary).toContain(QUIET);
     expect(await runHere({ DATABASE_URL: database.url }, ["diagnose", "order-42"])).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining(QUIET.replace("yet. ", `yet.\n${SEEN} `)),
+      stdout: expect.stringContaining(FACT),
     });
   });
 
   it.each([
-    [40, "Usually nothing follows: none of 40 orders with these events went on in up to 3 h."],
+    [40, "usually nothing follows: none of 40 orders with these events went on in up to 3 h."],
     [
       0,
       "In the last four weeks, 41 of 44 orders with these events went on, to stock.picked (40) or order.cancelled (1).",

@@ -18,6 +18,10 @@ export interface ManagedQueue {
   readonly consumers?: number;
   readonly messages?: number;
   readonly messages_unacknowledged?: number;
+  readonly message_stats?: Readonly<Record<string, number | undefined>>;
+  /** The nodes of a quorum queue, and those of them that are running. */
+  readonly members?: readonly string[];
+  readonly online?: readonly string[];
 }
 
 /** One virtual host, as the management API lists it. */

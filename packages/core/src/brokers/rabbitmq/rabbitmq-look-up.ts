@@ -1,10 +1,16 @@
 import type { Channel, Options, Replies } from "amqplib";
 import { InvalidConfigError } from "../../kernel/errors.ts";
-import { BrokerDeniedError, BrokerNotReadyError, isAddressMissing } from "../errors.ts";
+import {
+  BrokerDeniedError,
+  BrokerNotReadyError,
+  BrokerUnavailableError,
+  isAddressMissing,
+} from "../errors.ts";
 import type { RabbitConnection } from "./rabbitmq-connection.ts";
 import { codeOf, isRefusal, NAME } from "./rabbitmq-errors.ts";
 
 const ACCESS_REFUSED = 403;
+const NOT_FOUND = 404;
 
 /** Describe the permission that a passive declaration needs. Before 4.2.6, RabbitMQ checked none. */
 export function lookUpPermission(name: string): string {
@@ -17,6 +23,22 @@ export function lookUpQueue(
   name: string,
 ): Promise<Replies.AssertQueue> {
   return lookUp(connection, "queue", name, (channel) => channel.checkQueue(name));
+}
+
+/**
+ * Like {@link lookUpQueue}, but a queue whose node has stopped is unavailable. RabbitMQ answers 404 for that too, and only
+ * its text differs from "no queue".
+ */
+export function countQueue(
+  connection: RabbitConnection,
+  name: string,
+): Promise<Replies.AssertQueue> {
+  return lookUp(connection, "queue", name, (channel) =>
+    channel.checkQueue(name).catch((cause: unknown) => {
+      if (codeOf(cause) !== NOT_FOUND || String(cause).includes("NOT_FOUND - no ")) throw cause;
+      throw new BrokerUnavailableError(NAME, `queue '${name}' is not running`, { cause });
+    }),
+  );
 }
 
 /** Like {@link lookUpQueue}, but undefined if the queue does not exist. */

@@ -8,7 +8,7 @@ import {
 } from "./rabbitmq-addresses.ts";
 import { rabbitConnection } from "./rabbitmq-connection.ts";
 import { NAME } from "./rabbitmq-errors.ts";
-import { lookUpQueue } from "./rabbitmq-look-up.ts";
+import { countQueue } from "./rabbitmq-look-up.ts";
 import { rabbitManagement } from "./rabbitmq-management.ts";
 
 /** An upper bound for the age of the management API's counts, which RabbitMQ collects every 5 s by default. */
@@ -53,9 +53,9 @@ export function rabbitMonitor(options: Options): BrokerMonitor {
       const uncounted = special.get(name);
       if (uncounted !== undefined) return reported ?? { uncounted };
       try {
-        const { messageCount, consumerCount } = await lookUpQueue(connection, name);
+        const { messageCount, consumerCount } = await countQueue(connection, name);
         // A quorum queue whose leader does not answer is reported as empty and without consumers.
-        if (messageCount + consumerCount === 0 && managed?.type === "quorum" && managed.consumers)
+        if (messageCount + consumerCount === 0 && managed?.type === "quorum" && isInDoubt(managed))
           throw new BrokerUnavailableError(NAME, `queue '${name}' has conflicting counts`);
         // The messages of a consumer that has just left are among the ready ones again.
         const held = consumerCount === 0 ? 0 : (managed?.messages_unacknowledged ?? 0);
@@ -65,6 +65,7 @@ export function rabbitMonitor(options: Options): BrokerMonitor {
           ageMs: STATISTICS_AGE_MS,
           consumers: consumerCount,
           hasConsumers: consumerCount > 0,
+          ...totalsOf(managed),
         };
       } catch (error) {
         if (error instanceof BrokerDeniedError && reported !== undefined) return reported;
@@ -98,5 +99,22 @@ function countsOf(queue: ManagedQueue | undefined): ReceiverCounts | undefined {
     ageMs: STATISTICS_AGE_MS,
     consumers,
     hasConsumers: consumers > 0,
+    ...totalsOf(queue),
+  };
+}
+
+/** Whether a quorum queue has consumers by the statistics, or has lost the majority of its nodes. */
+function isInDoubt({ consumers, members = [], online }: ManagedQueue): boolean {
+  return Boolean(consumers) || (online !== undefined && 2 * online.length <= members.length);
+}
+
+/** A message that needs no acknowledgement is handled once it is delivered. */
+function totalsOf(queue: ManagedQueue | undefined): Pick<ReceiverCounts, "acks" | "polls"> {
+  const stats = queue?.message_stats;
+  if (!stats) return {};
+  const sumOf = (...names: string[]) => names.reduce((sum, name) => sum + (stats[name] ?? 0), 0);
+  return {
+    acks: sumOf("ack", "deliver_no_ack", "get_no_ack"),
+    polls: sumOf("get", "get_no_ack", "get_empty"),
   };
 }

@@ -211,14 +211,14 @@ function eventsText(sent: readonly SentEvent[]): string {
 
 function lastSeenSentences({ subject }: Situation, problem: ProblemOf<"last-seen">): string[] {
   const { rivals, undocumented } = problem;
-  const { first, rest } = comparisonSentences(subject, problem);
+  const { sentences, isStalled } = comparisonSentences(subject, problem);
+  if (isStalled) return [...sentences];
   return [
-    ...first,
     `${rivals.length === 0 ? "Last seen" : "Seen"}: ${eventsText(inSequence([problem, ...rivals], problem))}.`,
     undocumented.length === 0
       ? ""
       : `Also seen, but listed by no observer or document: ${undocumented.join(", ")}.`,
-    ...rest,
+    ...sentences,
   ];
 }
 

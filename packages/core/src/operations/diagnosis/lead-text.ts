@@ -216,10 +216,10 @@ function firstSentence(cause: Worded, name: string, wording: Wording): string {
       return `${name} still needs ${problem.clientEvent ?? problem.event}, which was recorded but caused no transition.`;
     case "last-seen": {
       const { usually } = problem;
-      const { first, rest } = comparisonSentences(at.subject, problem);
+      const { sentences, isStalled } = comparisonSentences(at.subject, problem);
       if (usually === undefined) break;
-      if (cause.silent && usually.verdict !== "quiet" && first.length === 0) break;
-      const [fact = "", detail] = [...first, ...rest];
+      if (cause.silent && !isStalled) break;
+      const [fact = "", detail] = sentences;
       const whole = `${fact} ${detail ?? ""}`.trim();
       return whole.length <= LEAD_LENGTH_MAX ? whole : fact;
     }

@@ -258,7 +258,7 @@ describe("the sentences", () => {
     const usually = usuallyAmong(own, orders, NOW_MS);
     return usuallySentences("order-42", usually).join(" ");
   };
-  const QUIET = "order-42 has been quiet for 3 h, since paid.";
+  const QUIET = "order-42 has been quiet for 3 h, since paid;";
   const WAITING = "order-42 has had no event for 3 h, since paid.";
   const FEW = `${WAITING} It takes 20 similar orders to tell what usually follows. So far,`;
   const WENT_ON = "orders with these events went on";
@@ -274,11 +274,11 @@ describe("the sentences", () => {
     ],
     [
       times(30, on("picked", 7_300)),
-      `${WAITING} picked usually follows within 62 min of opening hours.`,
+      `order-42 has had no event for 3 h, since paid; picked usually follows within 62 min of opening hours.`,
     ],
     [
       times(20, BEGUN),
-      `order-42 reached paid 3 h ago. Usually nothing follows: none of 21 ${WENT_ON} in up to 9 days.`,
+      `order-42 reached paid 3 h ago; usually nothing follows: none of 21 ${WENT_ON} in up to 9 days.`,
     ],
     [
       [...times(15, BEGUN), ...times(15, on("picked"))],

@@ -15,7 +15,7 @@ import {
   usualWaitOf,
   WAIT_MIN_MS,
 } from "./usual-step.ts";
-import type { AwaitedReceiver, NextEvent, TiedEvent, TopicEvent, Usually } from "./usually.ts";
+import type { NextEvent, TiedEvent, TopicEvent, Usually } from "./usually.ts";
 
 /** At a usual end, at most this share of the similar orders went on. */
 const END_SHARE_MAX = 1 / 10;
@@ -166,11 +166,7 @@ export function judgeWait(
 }
 
 /** A message that waits at a stuck receiver confirms a stall, whatever the opening hours. */
-export function withBrokerFacts(
-  usually: Usually,
-  receivers: readonly Pick<AwaitedReceiver, "message">[],
-): Usually {
-  const isConfirmed = receivers.some(({ message }) => message === "waiting");
+export function withBrokerFacts(usually: Usually, isConfirmed: boolean): Usually {
   return isConfirmed ? omit(usually, ["isUnconfirmed"]) : usually;
 }
 

@@ -3,7 +3,14 @@
 import type { NewAddress } from "../../receivers/new-addresses.ts";
 import { newAddressText } from "../../receivers/receiver-text.ts";
 import { PEERS_MIN } from "./usual-step.ts";
-import type { Comparison, PausedComparison, TiedEvent, TopicEvent, Usually } from "./usually.ts";
+import type {
+  AwaitedReceiver,
+  Comparison,
+  PausedComparison,
+  TiedEvent,
+  TopicEvent,
+  Usually,
+} from "./usually.ts";
 
 const NAMED_MAX = 3;
 const UNITS = [
@@ -13,24 +20,30 @@ const UNITS = [
 ] as const;
 
 export const UNCONFIRMED_TEXT =
-  "This counts only as possibly quiet: the step has been observed for less than a week, so its service may just be closed.";
+  "The step has been observed for less than a week, so its service may just be closed.";
 
-/** How long a subject has waited, and what similar orders did at that point. */
-export function usuallySentences(subject: string, usually: Usually): readonly string[] {
-  const { verdict, waitedMs, hasRepeats, isUnconfirmed } = usually;
+/**
+ * How long a subject has waited and what usually follows, and then why that is unknown, if it is.
+ *
+ * @param whereabouts - a clause about the last event's message
+ */
+export function usuallySentences(
+  subject: string,
+  usually: Usually,
+  whereabouts = "",
+): readonly string[] {
+  const { verdict, waitedMs, hasRepeats } = usually;
   if (verdict === "final") return [usualText(usually)];
+  const [span, after] = [spanText(waitedMs, Math.floor), afterText(usually)];
   if (verdict === "usual-end")
     return [
-      `${subject} reached ${afterText(usually)} ${spanText(waitedMs, Math.floor)} ago.`,
-      usualText(usually),
+      `${subject} reached ${after} ${span} ago${whereabouts}; u${usualText(usually).slice(1)}`,
     ];
-  const wait = `for ${spanText(waitedMs, Math.floor)}, since ${afterText(usually)}`;
   const state = verdict === "quiet" ? "been quiet" : "had no event";
-  const doubt = isUnconfirmed ? ", but opening hours are not known yet" : "";
-  return [
-    `${subject} has ${hasRepeats ? "had only repeated events" : state} ${wait}${doubt}.`,
-    usualText(usually),
-  ];
+  const fact = `${subject} has ${hasRepeats ? "had only repeated events" : state} for ${span}, since ${after}${whereabouts}`;
+  return verdict === "quiet" || verdict === "on-its-way"
+    ? [`${fact}; ${usualText(usually)}`]
+    : [`${fact}.`, usualText(usually)];
 }
 
 export function afterText(usually: Usually): string {
@@ -59,12 +72,17 @@ export function usualText(usually: Usually): string {
   }
 }
 
+/** Whether an order's message waits in the queue of the culprit, or of every candidate. */
+export function isInQueue(receivers: readonly AwaitedReceiver[]): boolean {
+  return (
+    receivers.length > 0 && receivers.every((one) => one.isBlocking && one.message === "waiting")
+  );
+}
+
 /** Whether an order is quiet, or its message waits at a stuck receiver for longer than is known to be usual. */
 export function isHeldUp({ usually, receivers = [] }: Comparison): boolean {
   const isOpen = usually?.verdict === "too-few" || usually?.verdict === "unclear";
-  return (
-    usually?.verdict === "quiet" || (isOpen && receivers.some((one) => one.message === "waiting"))
-  );
+  return usually?.verdict === "quiet" || (isOpen && isInQueue(receivers));
 }
 
 /** Sorts a subject's events into the order in which it had them, if that has been read. */

@@ -55,13 +55,14 @@ export interface AwaitedReceiver
   readonly message: ReturnType<typeof whereIsMessage>;
   /** With `waiting`: how many orders wait there at the same step. */
   readonly orders?: number;
-  /** Set if it does not receive the order's last event, but an earlier one, as in parallel steps. */
-  readonly hasEarlierEvent?: true;
+  /** Set if it is stuck, and the step's orders may depend on it. */
+  readonly isBlocking?: true;
 }
 
 /** How a subject compares with similar ones. */
 export interface Comparison extends PausedComparison {
   readonly usually?: Usually | undefined;
+  /** The culprit, or the candidates between which no fact decides. */
   readonly receivers?: readonly AwaitedReceiver[];
   /** Beside a quiet order: the topics and routing keys that have appeared at a broker, and are not observed. */
   readonly newAddresses?: readonly NewAddress[];

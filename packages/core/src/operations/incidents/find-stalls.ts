@@ -1,29 +1,26 @@
 import { groupBy } from "../../kernel/group-by.ts";
-import type { ReceiverState } from "../../receivers/receiver-state.ts";
+import { type ReceiverState, receiverKeyOf, stuckSinceOf } from "../../receivers/receiver-state.ts";
+import type { Culprit } from "../diagnosis/culprit.ts";
+import type { TimeRange } from "../diagnosis/usual-step.ts";
 import type { TopicEvent } from "../diagnosis/usually.ts";
 import {
-  hasNoConsumer,
+  findQuietRun,
   hasTooManyWaiting,
   isAttended,
-  isConfirmedBy,
   isPage,
+  isStalledBy,
+  isStopped,
   type JudgedStep,
   LASTING_MS,
-  mayHoldUp,
-  stuckSinceOf,
 } from "./stall-rule.ts";
 
 /** A step of the observed orders, with the receivers that it waits for. */
 export interface AwaitingStep extends JudgedStep {
   readonly id: string;
-  readonly types: readonly TopicEvent[];
   readonly after: TopicEvent;
-  readonly next: readonly TopicEvent[];
   readonly usualMs?: number | undefined;
   readonly hasOpeningHours: boolean;
-  /** The number of its quiet orders. */
-  readonly quiet: number;
-  readonly receivers: readonly ReceiverState[];
+  readonly culprit: Culprit;
 }
 
 /** A receiver or step at which observed orders have stalled. It is stored as JSON. */
@@ -31,24 +28,37 @@ export interface Stall {
   readonly key: string;
   /** `new`: it may be a restart, so it is listed but not sent. */
   readonly level: "new" | "warning" | "page";
-  /** The receiver that is stuck, or the only one that the orders wait for. */
+  /** The culprit, if the facts show one. */
   readonly receiver?: ReceiverState | undefined;
-  /** Whether that receiver is stuck, so that the orders wait in its queue. */
+  /** Otherwise, the receivers between which no fact decides. */
+  readonly candidates?: readonly ReceiverState[] | undefined;
+  /** Whether the culprit, or every candidate, is stuck, so that the orders wait in its queue. */
   readonly isInQueue: boolean;
-  readonly count: number;
+  /** Whether later orders go on again, while these still wait. */
+  readonly isOvertaken?: boolean | undefined;
   readonly sinceMs: number;
   /** These describe its largest step. */
   readonly after: TopicEvent;
   readonly next?: TopicEvent | undefined;
   readonly usualMs?: number | undefined;
   readonly hasOpeningHours: boolean;
-  /** Its steps by id. `hasTooMany`: the step's own orders raise the warning, and not only the broker. */
-  readonly steps: Readonly<Record<string, { warnedAtMs: number; hasTooMany: boolean }>>;
+  readonly steps: Readonly<Record<string, StalledStep>>;
 }
 
-interface Warning extends Pick<Stall, "key" | "receiver" | "isInQueue" | "count" | "sinceMs"> {
+interface StalledStep {
+  readonly warnedAtMs: number;
+  /** Whether the step's own orders raise the warning, and not only the broker. */
+  readonly hasTooMany: boolean;
+  /** The arrivals of its stalled orders. */
+  readonly range: TimeRange;
+  /** The receiver in whose queue its orders were found. It stays the culprit after its repair. */
+  readonly blamedKey?: string | undefined;
+}
+
+interface Warning extends Pick<Stall, "key" | "isInQueue" | "isOvertaken" | "sinceMs"> {
   readonly step: AwaitingStep;
-  readonly state: Stall["steps"][string];
+  readonly state: StalledStep;
+  readonly waiting: number;
   readonly pages: boolean;
 }
 
@@ -61,19 +71,21 @@ export function findStalls(
   const states = new Map(before.flatMap((stall) => Object.entries(stall.steps)));
   const warnings = steps
     .flatMap((step) => warningOf(step, states.get(step.id), nowMs) ?? [])
-    .sort((one, other) => +other.isInQueue - +one.isInQueue || other.count - one.count);
+    .sort((one, other) => +other.isInQueue - +one.isInQueue || other.waiting - one.waiting);
   return [...groupBy(warnings, ({ key }) => key)].flatMap(([key, all]): Stall[] => {
     if (all[0] === undefined) return [];
-    const { receiver, isInQueue, step } = all[0];
+    const { isInQueue, step } = all[0];
+    const { receivers } = step.culprit;
     const earlier = before.find((one) => one.key === key);
     const sinceMs = Math.min(earlier?.sinceMs ?? nowMs, ...all.map((one) => one.sinceMs));
     const hasLasted = nowMs - sinceMs >= LASTING_MS;
     const { after, next, usualMs, hasOpeningHours } = step;
     return [
       {
-        ...{ key, receiver, isInQueue, sinceMs, after, next: next[0], usualMs, hasOpeningHours },
+        ...{ key, isInQueue, sinceMs, after, next: next[0], usualMs, hasOpeningHours },
+        ...(receivers.length > 1 ? { candidates: receivers } : { receiver: receivers[0] }),
+        isOvertaken: all.every(({ isOvertaken }) => isOvertaken),
         level: all.some(({ pages }) => pages) ? "page" : hasLasted ? "warning" : "new",
-        count: all.reduce((total, { count }) => total + count, 0),
         steps: Object.fromEntries(all.map((one) => [one.step.id, one.state])),
       },
     ];
@@ -82,48 +94,41 @@ export function findStalls(
 
 function warningOf(
   step: AwaitingStep,
-  before: Warning["state"] | undefined,
+  before: StalledStep | undefined,
   nowMs: number,
 ): Warning | undefined {
+  const { culprit, due, firstWaiting, passedAtMs = 0 } = step;
   const hasTooMany = hasTooManyWaiting(step, before?.hasTooMany ?? false);
-  const stuck = step.receivers
-    .filter((one) => !isBystander(one, step))
-    .filter((one) => (hasTooMany ? mayHoldUp(one, step) : isConfirmedBy(one, step)))
-    // A queue that is often or long stuck is the less likely cause.
-    .sort(
-      (one, other) =>
-        +isAttended(other) - +isAttended(one) ||
-        (stuckSinceOf(other) ?? 0) - (stuckSinceOf(one) ?? 0),
-    );
-  const [cause] = stuck;
-  if (!hasTooMany && cause === undefined) return undefined;
-  const receiver = cause ?? (step.receivers.length === 1 ? step.receivers[0] : undefined);
+  const run = findQuietRun(step);
+  const waiting = due.newest.filter(({ isWaiting }) => isWaiting);
+  const isFlowing = culprit.stuck.length === 0 && !due.newest[0]?.isWaiting;
+  const isOvertaken = isFlowing && run !== undefined && run[1] < passedAtMs;
+  const confirmed = culprit.confirmed.filter((one) => isStalledBy(one, step));
+  const causes = hasTooMany ? culprit.stuck : confirmed;
+  if (!hasTooMany && run === undefined && causes.length === 0) return undefined;
+
+  const isInQueue = causes.length > 0 && culprit.stuck.length === culprit.receivers.length;
+  const [only] = culprit.receivers.length === 1 ? culprit.receivers : [];
+  const key = only ? receiverKeyOf(only) : stepKeyOf(step);
   const warnedAtMs = before?.warnedAtMs ?? nowMs;
-  const { newest } = step.due;
-  const goneOnAt = newest.findIndex(({ isWaiting }) => !isWaiting);
-  const firstOfRun = newest[(goneOnAt === -1 ? newest.length : goneOnAt) - 1];
+  // Where orders are often abandoned, those from before the stall are not part of it.
+  const firstMs = ((due.newest[0]?.isWaiting && firstWaiting[0]) || waiting.at(-1))?.atMs ?? nowMs;
+  const lastMs = waiting[0]?.atMs ?? nowMs;
+  const range: TimeRange = isOvertaken
+    ? run
+    : [run?.[0] ?? Math.min(firstMs, lastMs) - 1, lastMs + 1];
+  const blamedKey = only && isInQueue && confirmed.length > 0 ? key : before?.blamedKey;
   return {
-    ...{ step, receiver, isInQueue: cause !== undefined, state: { warnedAtMs, hasTooMany } },
-    key: receiver ? receiverKeyOf(receiver) : stepKeyOf(step),
-    count: Math.max(step.quiet, newest.filter(({ isWaiting }) => isWaiting).length),
-    sinceMs: (cause && stuckSinceOf(cause)) ?? firstOfRun?.atMs ?? nowMs,
+    ...{ key, step, isInQueue, isOvertaken, waiting: waiting.length },
+    state: { warnedAtMs, hasTooMany, range, blamedKey },
+    sinceMs: (causes[0] && stuckSinceOf(causes[0])) ?? (run ? run[0] : firstMs),
     // A few orders page only if nothing can consume them, and never for a batch or what may be the last step.
-    pages: stuck.some(
+    pages: causes.some(
       (one) =>
-        (hasTooMany || (step.next.length > 0 && hasNoConsumer(one) && isAttended(one))) &&
+        (hasTooMany || (step.next.length > 0 && isStopped(one) && isAttended(one))) &&
         isPage(one, step, warnedAtMs, nowMs),
     ),
   };
-}
-
-/** A receiver of all of an order's events, such as an audit log, is no reason to expect one where none has ever followed. */
-function isBystander(receiver: ReceiverState, { types, next }: AwaitingStep): boolean {
-  const receivesAll = types.every(({ event }) => receiver.types.includes(event));
-  return next.length === 0 && types.length > 1 && receivesAll;
-}
-
-export function receiverKeyOf({ project, name }: ReceiverState): string {
-  return JSON.stringify(["receiver", project, name]);
 }
 
 /** The kinds of order that stall after the same event share a stall. */

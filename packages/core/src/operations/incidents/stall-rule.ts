@@ -1,68 +1,66 @@
 // When the orders that wait at a step are worth a warning, and when a page. docs/how-to/alerts.md states this rule for users.
 
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../kernel/time-units.ts";
-import { isStuck, type ReceiverState, whereIsMessage } from "../../receivers/receiver-state.ts";
+import { hasWorked, type ReceiverState } from "../../receivers/receiver-state.ts";
+import { drainedAtOf, type WaitingStep } from "../diagnosis/culprit.ts";
+import type { TimeRange } from "../diagnosis/usual-step.ts";
 
 /** The number of a step's newest due orders that are judged. */
-const WINDOW = 40;
+export const WINDOW = 40;
 const EXCESS_MIN = 5;
 const DEVIATIONS = 4;
 const PAGE_AFTER_MS = 10 * MINUTE_MS;
 const ATTENDED_STUCK_SHARE_MAX = 1 / 4;
+/** A queue that has been watched briefly may have been stuck for this long, such as by an earlier outage. */
+const ATTENDED_STUCK_MS = 30 * MINUTE_MS;
 /** Longer than one late run of a nightly batch, or one holiday. */
 const UNATTENDED_AFTER_MS = 30 * HOUR_MS;
 /** A deploy, or a burst of orders, is over by then. */
 export const LASTING_MS = 5 * MINUTE_MS;
 
-/** An order that has had enough time to go on from a step. */
-export interface DueOrder {
-  readonly atMs: number;
-  readonly storedAtMs: number;
-  readonly isWaiting: boolean;
-}
-
 /** What the rule needs of a step. `share` and `sinceMs` are undefined until enough orders have gone on from it. */
-export interface JudgedStep {
+export interface JudgedStep extends WaitingStep {
   readonly share?: number | undefined;
   readonly sinceMs?: number | undefined;
-  /** `newest` has the newest first. */
-  readonly due: { readonly newest: readonly DueOrder[] };
+  /** The newest quiet orders, oldest first. `gap` counts the orders that have arrived since the one before, up to a window's size. */
+  readonly quietGaps: readonly { readonly atMs: number; readonly gap: number }[];
 }
 
-/** Whether more of the newest due orders still wait than chance explains. A warning ends below half of that excess. */
-export function hasTooManyWaiting({ share, due }: JudgedStep, wasWarning: boolean): boolean {
-  if (!share) return false;
+/** How many orders of a window may wait before chance no longer explains them. A warning ends below half of the excess. */
+function limitOf(share: number, wasWarning: boolean): number {
   const usual = WINDOW * (1 - share);
   const excess = EXCESS_MIN + DEVIATIONS * Math.sqrt(usual * share);
+  return Math.ceil(usual + (wasWarning ? excess / 2 : excess));
+}
+
+/** Whether more of the newest due orders still wait than chance explains. */
+export function hasTooManyWaiting({ share, due }: JudgedStep, wasWarning: boolean): boolean {
   const waiting = due.newest.filter(({ isWaiting }) => isWaiting).length;
-  return waiting >= usual + (wasWarning ? excess / 2 : excess);
+  return share ? waiting >= limitOf(share, wasWarning) : false;
 }
 
-/** When a stuck receiver's stoppage began. */
-export function stuckSinceOf(receiver: ReceiverState): number | undefined {
-  const { reading } = receiver;
-  return reading && isStuck(receiver) ? reading.atMs - reading.stuckMs : undefined;
+/** The arrivals from the first to the last window with too many quiet orders, even if later orders have gone on. */
+export function findQuietRun({ share = 0, quietGaps }: JudgedStep): TimeRange | undefined {
+  const limit = limitOf(share, false);
+  const windows = quietGaps.flatMap((first, at) => {
+    const others = quietGaps.slice(at + 1, at + limit);
+    const size = others.reduce((sum, { gap }) => sum + gap, 1);
+    const last = others[limit - 2];
+    return last && size <= WINDOW ? { fromMs: first.atMs, toMs: last.atMs } : [];
+  });
+  const [first, last] = [windows[0], windows.at(-1)];
+  return first && last && [first.fromMs - 1, last.toMs + 1];
 }
 
-/** Whether a receiver is stuck, and the step may depend on it. Orders that go on while it has no consumer do not. */
-export function mayHoldUp(receiver: ReceiverState, step: JudgedStep): boolean {
-  if (!isStuck(receiver)) return false;
-  return !hasNoConsumer(receiver) || !hasPassed(receiver, step);
-}
-
-/**
- * Whether the broker shows that a step has stalled, however few its orders: the newest due order's message waits in a stuck
- * queue, and no order has got through since that queue stopped.
- */
-export function isConfirmedBy(receiver: ReceiverState, step: JudgedStep): boolean {
-  const [newest] = step.due.newest;
-  if (!newest?.isWaiting || whereIsMessage(receiver, newest.storedAtMs) !== "waiting") return false;
-  if (hasPassed(receiver, step)) return false;
+/** Whether a receiver that the step's orders depend on has been stuck for long enough to call it a stall, however few they are. */
+export function isStalledBy(receiver: ReceiverState, { share, due }: JudgedStep): boolean {
+  const [newest] = due.newest;
+  if (!newest?.isWaiting || newest.storedAtMs <= drainedAtOf(receiver)) return false;
   const stuckMs = receiver.reading?.stuckMs ?? 0;
   // Between the runs of a batch, only its usual wait can show that an order is late.
-  if (step.share === undefined && receiver.watchedMs >= DAY_MS && !isAttended(receiver))
+  if (share === undefined && receiver.watchedMs >= DAY_MS && !isAttended(receiver))
     return stuckMs >= UNATTENDED_AFTER_MS;
-  return hasNoConsumer(receiver) || stuckMs >= LASTING_MS;
+  return isStopped(receiver) || stuckMs >= LASTING_MS;
 }
 
 /** Whether a step's warning, which began at `warnedAtMs`, pages because of a receiver that may hold it up. */
@@ -79,16 +77,14 @@ export function isPage(
   return hasWeek && Math.min(stuckMs, nowMs - warnedAtMs) >= UNATTENDED_AFTER_MS;
 }
 
-export function hasNoConsumer({ reading }: ReceiverState): boolean {
-  return reading?.noConsumerMs !== undefined;
+/** Whether a receiver has no consumer, or has made no progress since it had none. */
+export function isStopped({ reading }: ReceiverState): boolean {
+  return (reading?.noConsumerMs ?? reading?.stoppedMs) !== undefined;
 }
 
-/** Whether a receiver is known to have a consumer that keeps up most of the time. */
-export function isAttended({ watchedMs, stuckShare }: ReceiverState): boolean {
-  return watchedMs >= DAY_MS && stuckShare < ATTENDED_STUCK_SHARE_MAX;
-}
-
-function hasPassed(receiver: ReceiverState, { due }: JudgedStep): boolean {
-  const sinceMs = stuckSinceOf(receiver) ?? Infinity;
-  return due.newest.some(({ atMs, isWaiting }) => !isWaiting && atMs > sinceMs);
+/** Whether a receiver is known to have a consumer that keeps up most of the time. Whether a backlog is usual takes a day to tell. */
+export function isAttended(receiver: ReceiverState): boolean {
+  const { watchedMs, stuckShare } = receiver;
+  if (watchedMs < DAY_MS && !(isStopped(receiver) && hasWorked(receiver))) return false;
+  return stuckShare < ATTENDED_STUCK_SHARE_MAX || stuckShare * watchedMs < ATTENDED_STUCK_MS;
 }

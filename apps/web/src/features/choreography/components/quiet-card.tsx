@@ -1,9 +1,9 @@
 import type { QuietOrders } from "@sagascope/core/internal";
 import {
+  candidatesText,
   newAddressesText,
   packageIn,
   pauseText,
-  receiverText,
   UNCONFIRMED_TEXT,
   usualText,
   withoutPackage,
@@ -18,33 +18,51 @@ import { Card, CardHeader } from "@/ui/card.tsx";
 import { Chip } from "@/ui/chip.tsx";
 import { Link } from "@/ui/link.tsx";
 import { Time } from "@/ui/time.tsx";
+import { ResolveOrders } from "./resolve-orders.tsx";
 
 const ORDERS_SHOWN = 5;
 
-export function countQuiet({ groups }: QuietOrders): number {
+export function countQuiet({ groups }: Pick<QuietOrders, "groups">): number {
   return groups.reduce((sum, { count }) => sum + count, 0);
 }
 
 /** The observed orders that have waited much longer than similar ones did, by their last event. */
-export function QuietCard(props: { readonly quiet: QuietOrders; readonly onClose: () => void }) {
+export function QuietCard(props: {
+  readonly quiet: QuietOrders;
+  /** Lists only this incident's orders, while it has any. */
+  readonly stallKey: string | undefined;
+  readonly onClose: () => void;
+}) {
   const { groups, possible, newAddresses, at } = withoutPackage(
     props.quiet,
     packageIn(props.quiet),
   );
+  const all = [...groups, ...possible];
+  const ofStall = (key: string | undefined) =>
+    all.filter(({ stall }) => stall && stall.key === key);
+  const own = ofStall(props.stallKey);
   const notes = [
-    pauseText(props.quiet) ?? (groups.length + possible.length === 0 && emptyText(props.quiet)),
+    pauseText(props.quiet) ?? (all.length === 0 && emptyText(props.quiet)),
     newAddressesText(newAddresses),
   ];
   return (
     <Card label="Quiet orders" className="flex-none">
-      <CardHeader title="Quiet orders" sub="by last event">
+      <CardHeader
+        title="Quiet orders"
+        sub={
+          own.length > 0
+            ? `${formatCount(countQuiet({ groups: own }))} in this incident`
+            : "by last event"
+        }
+      >
         <IconButton glyph="x" label="Close quiet orders" onClick={props.onClose} />
       </CardHeader>
-      {groups.map((group) => (
-        <Group key={group.orders[0]?.subject} {...group} />
-      ))}
-      {possible.map((group) => (
-        <Group key={group.orders[0]?.subject} {...group} />
+      {(own.length > 0 ? own : all).map((group) => (
+        <Group
+          key={group.orders[0]?.subject}
+          {...group}
+          stallCount={countQuiet({ groups: ofStall(group.stall?.key) })}
+        />
       ))}
       <div className="grid gap-1 px-3.5 py-2.5 text-12 text-ink-2 wrap-anywhere">
         {notes.map((note) => note && <p key={note}>{note}</p>)}
@@ -65,7 +83,8 @@ function emptyText({ hasOrders, hasVerdicts }: QuietOrders): string {
     : "Too few orders have been observed to tell what usually follows.";
 }
 
-function Group({ count, usually, receivers, orders, isQueued }: QuietOrders["groups"][number]) {
+function Group(props: QuietOrders["groups"][number] & { readonly stallCount: number }) {
+  const { count, usually, receivers, orders, stall, stallCount } = props;
   const [showsAll, setShowsAll] = useState(false);
   const shown = showsAll ? orders : orders.slice(0, ORDERS_SHOWN);
   const events = withTied(usually.after);
@@ -82,18 +101,21 @@ function Group({ count, usually, receivers, orders, isQueued }: QuietOrders["gro
           <Chip tone="amber">{formatCount(count)}</Chip>
         ) : (
           <Chip>
-            {formatCount(count)} {isQueued ? "waiting" : "possibly quiet"}
+            {formatCount(count)} {stall?.isInQueue ? "waiting" : "possibly quiet"}
           </Chip>
         )}
       </h3>
-      {receivers.map((receiver) => (
-        <p key={`${receiver.topic} ${receiver.address}`} className="wrap-anywhere">
-          Sent to {receiverText(receiver)}.
+      {receivers.length > 0 && (
+        <p className="wrap-anywhere">
+          {receivers.length > 1 ? "The cause may be" : "Sent to"} {candidatesText(receivers)}.
         </p>
-      ))}
+      )}
       <p className="text-ink-2 wrap-anywhere">
         {usualText(usually)} {usually.isUnconfirmed && UNCONFIRMED_TEXT}
       </p>
+      {stall?.isOvertaken && orders[0] && (
+        <ResolveOrders subject={orders[0].subject} count={stallCount} />
+      )}
       <ul>
         {shown.map(({ subject, waitedMs }) => (
           <li key={subject} className="flex min-h-6 items-center justify-between gap-2">

@@ -40,9 +40,13 @@ const SHOP: ProcessView = {
   letters: [],
 };
 
-function draw(view: ProcessView, stall?: { after: string; next: string }) {
+/** A stall's `named` are its culprit or its candidates. */
+function draw(view: ProcessView, stall?: { after: string; next: string; named?: object[] }) {
   const usually = stall && { verdict: "quiet", after: kind(stall.after), next: [kind(stall.next)] };
-  const quiet = { groups: usually ? [{ count: 12, usually }] : [], possible: [] };
+  const quiet = {
+    groups: usually ? [{ count: 12, usually, receivers: stall.named ?? [] }] : [],
+    possible: [],
+  };
   const graph = processGraphOf(view, quiet as unknown as QuietOrders, []);
   const { nodes, lines } = processScene(graph, foldProcess(graph, false));
   return {
@@ -77,7 +81,9 @@ describe("the process", () => {
 
   it("shows quiet orders on the parallel line that they wait for, with the broker's reason", () => {
     const receivers = [receiver("stock_queue", "placed", { noConsumerMs: 840_000 })];
-    expect(draw({ ...SHOP, receivers }, { after: "paid", next: "reserved" })).toMatchObject({
+    expect(
+      draw({ ...SHOP, receivers }, { after: "paid", next: "reserved", named: receivers }),
+    ).toMatchObject({
       steps: ["paid", "placed: 12 quiet", "reserved", "shipped"],
       stalled: [
         "placed to reserved, 1,000 orders, 2 s, in parallel, stock_queue: no consumer for 14 min",
@@ -91,11 +97,27 @@ describe("the process", () => {
       receiver("payment_queue", "placed"),
       receiver("stock_queue", "placed", { noConsumerMs: 0 }),
     ];
-    const { lines } = draw({ ...SHOP, receivers }, { after: "paid", next: "reserved" });
+    const { lines } = draw(
+      { ...SHOP, receivers },
+      { after: "paid", next: "reserved", named: receivers },
+    );
     const both = "1,000 orders, 2 s, in parallel, via payment_queue or stock_queue";
     expect(lines.slice(1, 3)).toEqual([
       `placed to paid, ${both}`,
       `placed to reserved, ${both}, stock_queue: no consumer`,
+    ]);
+  });
+
+  it.each([
+    [1, "shipping_queue: no consumer"],
+    [2, "via shipping_queue or mail_queue, shipping_queue: no consumer, mail_queue: no consumer"],
+  ])("shows the %i of two stuck receivers that the quiet orders name", (count, label) => {
+    const receivers = ["shipping_queue", "mail_queue"].map((name) =>
+      receiver(name, "reserved", { noConsumerMs: 0 }),
+    );
+    const stall = { after: "reserved", next: "shipped", named: receivers.slice(0, count) };
+    expect(draw({ ...SHOP, receivers }, stall).stalled).toEqual([
+      `reserved to shipped, 1,000 orders, 2 s, ${label}`,
     ]);
   });
 
@@ -139,7 +161,7 @@ describe("the process", () => {
   it("blames no rare line for ended orders whose last message is in a stuck queue", () => {
     const receivers = [receiver("mail_queue", "paid", { noConsumerMs: 120_000 })];
     const usually = { verdict: "usual-end", after: kind("paid"), next: [kind("checked")] };
-    const quiet = { groups: [], possible: [{ count: 12, usually, isQueued: true }] };
+    const quiet = { groups: [], possible: [{ count: 12, usually, receivers }] };
     const graph = processGraphOf({ ...SHOP, receivers }, quiet as unknown as QuietOrders, []);
     expect([...graph.steps, ...graph.lines].filter((one) => one.possiblyQuiet > 0)).toEqual([]);
     expect(unblamedReceivers(graph)).toEqual(receivers);

@@ -1,6 +1,6 @@
 import type { QuietOrders } from "@sagascope/core/internal";
 import { groupBy } from "@sagascope/core/internal/group-by";
-import { awaitedReceivers, packageIn, withoutPackage } from "@sagascope/core/internal/words";
+import { declaredReceivers, packageIn, withoutPackage } from "@sagascope/core/internal/words";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
 import type { ProcessView, SubjectPath } from "../choreography.ts";
 import { arrowId } from "../scene/map-lines.ts";
@@ -27,7 +27,7 @@ export interface Line extends Omit<ProcessView["lines"][number], "from" | "to">,
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  /** Those that the later event waits for. */
+  /** The culprit of the orders that have stalled on it, or else the receivers that the later event may wait for. */
   readonly receivers: readonly ProcessReceiver[];
 }
 
@@ -112,7 +112,14 @@ export function processGraphOf(
   const lines = sampledLines.map((line): Line => {
     const [trigger, next] = [byId.get(line.from), byId.get(line.to)];
     const step = trigger && next && { types: [trigger], trigger, next: [next] };
-    const receivers = step ? awaitedReceivers(step, view.receivers) : [];
+    const named = stalls.flatMap((stall) => (stall.lineId === line.id ? stall.receivers : []));
+    const blamed = named.flatMap(({ name, address }) =>
+      view.receivers.filter((one) => one.name === name && one.address === address),
+    );
+    const declared = step ? declaredReceivers(step, view.receivers) : [];
+    const receivers = stalls.some(({ lineId }) => lineId === line.id)
+      ? [...new Set(blamed)]
+      : declared;
     return { ...line, ...stalledAt("lineId", line.id), receivers };
   });
   return { sampled: view.sampled, scale: view.scale, since: view.since, steps, lines, events };
@@ -133,8 +140,9 @@ function stallsOf(quiet: QuietOrders | undefined) {
   const stalled = [...(quiet?.groups ?? []), ...(quiet?.possible ?? [])].filter(
     ({ usually: { verdict } }) => verdict !== "usual-end" && verdict !== "final",
   );
-  return stalled.map(({ count, usually }) => ({
+  return stalled.map(({ count, usually, receivers }) => ({
     count,
+    receivers,
     after: usually.after,
     next: usually.next[0],
     isSure: usually.verdict === "quiet" && !usually.isUnconfirmed,

@@ -57,7 +57,8 @@ export function withReceivers(
   const more = receivers.length - names.length;
   const via = `via ${[...names, ...(more > 0 ? [`${more} more`] : [])].join(" or ")}`;
   return {
-    rows: stuck.length === receivers.length ? [numbers] : [numbers, via],
+    // Several stuck receivers are only candidates, which the row with "or" shows.
+    rows: stuck.length === receivers.length && stuck.length < 2 ? [numbers] : [numbers, via],
     warnings: stuck.map((one) => `${one.name}: ${troubleOf(one)}`),
   };
 }
@@ -72,7 +73,9 @@ export function unblamedReceivers({ steps, lines }: ProcessGraph): readonly Proc
 /** What the broker reports of a receiver's queue, if that is a problem. */
 export function troubleOf({ reading }: ProcessReceiver): string | undefined {
   if (reading === undefined) return undefined;
-  const { noConsumerMs, growingMs, backlog } = reading;
+  const { noConsumerMs, stoppedMs, growingMs, backlog } = reading;
+  if (noConsumerMs === undefined && stoppedMs !== undefined)
+    return `no progress for ${formatAge(stoppedMs)}`;
   if (noConsumerMs === undefined)
     return growingMs === undefined ? undefined : `backlog growing, ${formatCount(backlog)}`;
   return noConsumerMs < MINUTE_MS ? "no consumer" : `no consumer for ${formatAge(noConsumerMs)}`;

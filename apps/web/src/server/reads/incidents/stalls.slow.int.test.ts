@@ -13,6 +13,7 @@ import { notifyOfIncidents } from "../../../../../../packages/core/src/stores/po
 import { postgresIntakeStore } from "../../../../../../packages/core/src/stores/postgres/outbox/postgres-intake-store.ts";
 import { registerProject } from "../../../../../../packages/core/src/stores/postgres/projects/register-project.ts";
 import { checkEngine } from "../../../../../worker/src/cli/testing/for-console.ts";
+import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { metricsText } from "../../metrics/metrics-text.ts";
 import { readMetricFacts } from "../../metrics/read-metric-facts.ts";
 import { summarizeIncidents } from "../../siblings/sibling-incidents.ts";
@@ -119,9 +120,9 @@ it.each([0, 5, 30])(
   },
 );
 
-it("pages once the queue has been watched for a day, and names no order", async () => {
+it("pages on the first day for a queue that has had a consumer, and names no order", async () => {
   await storeOrders(30, 7);
-  await report("inventory_queue", 7, 14 * MINUTE, 25 * HOUR);
+  await report("inventory_queue", 7, 14 * MINUTE, HOUR);
   await judged();
   const impact = `${HEADLINE} stock.reserved usually follows payment.captured within 2 s.`;
   const changes = await plannedAlerts();
@@ -173,6 +174,49 @@ it("names the longest waits of a stall that is first judged when it is large", a
     { count: 60, stall: { subjects: ["order-0", "order-1", "order-2"] } },
   ]);
 });
+
+it.each(["console", "CLI"])(
+  "warns of a run of orders that later ones have overtaken, until it is resolved in the %s",
+  async (client) => {
+    await storeOrders(40, 26, 40 * MINUTE);
+    const resolveIn = (role: "viewer" | "responder", count: number) =>
+      callerAs(role, database).choreography.resolveOrders({
+        subject: "order-3",
+        count,
+        reason: client,
+      });
+    await judged();
+    await expect(resolveIn("responder", 26)).rejects.toThrow("in no incident of orders that later");
+    for (const step of [0, 1]) await store(step, 200, 245, 20 * MINUTE);
+    await report("audit", 140, 2 * HOUR);
+    expect(await judged()).toMatchObject([
+      {
+        label:
+          "26 orders reached payment.captured, which was consumed from inventory_queue, and nothing followed, although later orders went on.",
+        harm: "delayed",
+      },
+    ]);
+
+    await expect(resolveIn("viewer", 26)).rejects.toMatchObject({ code: "FORBIDDEN" });
+    await expect(resolveIn("responder", 25)).rejects.toThrow("now has 26 orders");
+    const cli = (...args: string[]) =>
+      runHere({ DATABASE_URL: database.url }, ["orders", "resolve", "order-3", ...args]);
+    expect((await cli()).stdout).toContain("WOULD resolve 26 orders");
+    expect((await cli("--yes")).code).toBe(2);
+    expect(await judged()).toHaveLength(1);
+    await (client === "CLI" ? cli("--yes", "--reason", client) : resolveIn("responder", 26));
+    expect(await listed()).toEqual([]);
+    const audited = await database.pool.query(
+      "SELECT FROM sagascope.audit WHERE action = 'orders.resolve'",
+    );
+    expect(audited.rowCount).toBe(client === "CLI" ? 2 : 1);
+
+    // A change to an observer indexes every order again.
+    await database.pool.query("UPDATE sagascope.observed_index SET settings = ''");
+    expect(await judged()).toEqual([]);
+    expect((await callerAs("viewer", database).choreography.quiet()).groups).toEqual([]);
+  },
+);
 
 it("keeps a stall while an intake is behind, and drops one that the workers no longer judge", async () => {
   await storeOrders(30, 7);

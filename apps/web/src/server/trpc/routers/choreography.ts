@@ -1,4 +1,9 @@
-import { indexOrders, listQuietOrders, type QuietOrders } from "@sagascope/core/internal";
+import {
+  indexOrders,
+  listQuietOrders,
+  type QuietOrders,
+  resolveOvertakenOrders,
+} from "@sagascope/core/internal";
 import { fromPgPool, type SqlPool } from "@sagascope/core/postgres";
 import { z } from "zod";
 import { NotByMachineError } from "../../access/errors.ts";
@@ -6,7 +11,8 @@ import { getChoreography } from "../../reads/choreography/get-choreography.ts";
 import { getProcess, getProcessState } from "../../reads/choreography/get-process.ts";
 import { getSubjectPath } from "../../reads/choreography/get-subject-path.ts";
 import { listInProgress } from "../../reads/choreography/list-in-progress.ts";
-import { readProcedure, router } from "../init.ts";
+import { protectedProcedure, readProcedure, router } from "../init.ts";
+import { reason } from "../input-schemas.ts";
 
 /** A request indexes new events for at most this long, and leaves the rest to the workers. */
 const INDEXING_MS = 10_000;
@@ -44,6 +50,16 @@ export const choreographyRouter = router({
     if (ctx.actor.machines !== undefined) throw new NotByMachineError("the map");
     return ctx.reads.share("quiet orders", () => readQuietOrders(fromPgPool(ctx.pool)));
   }),
+
+  /** Resolve the incident of overtaken orders that a subject belongs to, if it still has `count` orders. */
+  resolveOrders: protectedProcedure("resolve")
+    .input(z.object({ subject: z.string().min(1).max(2_048), count: z.number().int(), reason }))
+    .mutation(async ({ ctx, input }) => {
+      const request = { ...input, actor: ctx.actor.email };
+      const resolved = await resolveOvertakenOrders(fromPgPool(ctx.pool), request);
+      ctx.reads.clear();
+      return resolved;
+    }),
 
   /** A few orders in progress, whose paths the page offers. */
   inProgress: readProcedure().query(({ ctx }) => {

@@ -1,17 +1,22 @@
-import { awaitedReceivers } from "../../../operations/diagnosis/awaited-receivers.ts";
+import { drainedAtOf, findCulprit } from "../../../operations/diagnosis/culprit.ts";
+import { isExpectedToGoOn, type TimeRange } from "../../../operations/diagnosis/usual-step.ts";
 import {
   type AwaitingStep,
   findStalls,
-  receiverKeyOf,
   type Stall,
 } from "../../../operations/incidents/find-stalls.ts";
+import { receiverKeyOf } from "../../../receivers/receiver-state.ts";
 import { readReceiverStates } from "../projects/receiver-readings.ts";
 import type { Sql, SqlPool } from "../sql.ts";
 import { listObservedSteps } from "../traffic/list-observed-steps.ts";
+import { readQuietGaps } from "../traffic/read-waits.ts";
 
 const NAMED_MAX = 3;
 
-const TRY_LOCK = "SELECT pg_try_advisory_xact_lock(727135) AS locked";
+/** Held while the stored stalls change. */
+export const STALLS_LOCK = 727135;
+
+const TRY_LOCK = `SELECT pg_try_advisory_xact_lock(${STALLS_LOCK}) AS locked`;
 const LIST_STORED = "SELECT facts FROM sagascope.stall";
 const HOLD = "UPDATE sagascope.stall SET judged_at = clock_timestamp()";
 const STORE = `
@@ -20,19 +25,38 @@ const STORE = `
   SELECT key, facts::json, clock_timestamp() FROM unnest($1::text[], $2::text[]) AS s (key, facts)
   ON CONFLICT (key) DO UPDATE SET facts = excluded.facts, judged_at = excluded.judged_at`;
 
-/** The newest $4 orders that wait at some steps, arrived after $2 and were stored after $3. */
+/** Of the newest $3 orders that wait at some steps and were stored after $2, the first arrival at each step. */
+const FIRST_QUEUED = `
+  SELECT id::text, extract(epoch FROM min(arrived_at))::float8 * 1000 AS "atMs" FROM (
+    SELECT s.id, o.arrived_at FROM unnest($1::bigint[]) AS s (id) CROSS JOIN LATERAL (
+      SELECT arrived_at FROM sagascope.observed_order WHERE step_id = s.id AND is_open AND last_at > to_timestamp($2::float8 / 1000)
+      ORDER BY arrived_at DESC LIMIT $3::bigint) o
+    ORDER BY arrived_at DESC LIMIT $3::bigint) queued
+  GROUP BY id`;
+
+/** The orders `o` of a stall whose `ranges` are $1. */
+export const STALLED_ORDERS = `
+  json_each($1::json) r CROSS JOIN LATERAL (
+    SELECT id, arrived_at FROM sagascope.observed_order WHERE step_id = r.key::bigint AND is_open
+      AND arrived_at > to_timestamp((r.value ->> 0)::float8 / 1000) AND arrived_at <= to_timestamp((r.value ->> 1)::float8 / 1000)
+    OFFSET 0) o`;
+
 const COUNT_WAITING = `
   SELECT count(*)::int AS count, coalesce((array_agg(id::text ORDER BY arrived_at))[:${NAMED_MAX}], '{}') AS "orderIds"
-  FROM (
-    SELECT o.* FROM unnest($1::bigint[]) AS s (id) CROSS JOIN LATERAL (
-      SELECT id, arrived_at FROM sagascope.observed_order
-      WHERE step_id = s.id AND is_open AND arrived_at >= to_timestamp($2::float8 / 1000) AND last_at > to_timestamp($3::float8 / 1000)
-      ORDER BY arrived_at DESC LIMIT $4::bigint) o
-    ORDER BY arrived_at DESC LIMIT $4::bigint) waiting`;
+  FROM ${STALLED_ORDERS}`;
 
-/** A stall as it is stored, with the orders that have waited longest. */
+/** A stall as it is stored. */
 export interface StoredStall extends Stall {
+  /** The arrivals of its orders, by step. The list of quiet orders reads the same ones. The previous release stores none. */
+  readonly ranges?: Readonly<Record<string, TimeRange>>;
+  readonly count: number;
+  /** The orders that have waited longest. */
   readonly orderIds: readonly string[];
+}
+
+export async function readStoredStalls(sql: Sql): Promise<StoredStall[]> {
+  const rows = await sql.query<{ facts: StoredStall }>("list stalls", LIST_STORED);
+  return rows.map(({ facts }) => facts);
 }
 
 /** Find the stalls of all observed orders, and store them for the incident list. One worker does so at a time. */
@@ -44,16 +68,17 @@ export function judgeStalls(pool: SqlPool): Promise<void> {
     // The orders' next events may not have been read yet, so no stall begins or ends.
     if (observed.intakeBehind !== undefined || observed.isIndexing)
       return void (await sql.query("hold stalls", HOLD));
-    const rows = await sql.query<{ facts: Stall }>("list stalls", LIST_STORED);
+    const nowMs = observed.at.getTime();
+    const before = await readStoredStalls(sql);
     const receivers = observed.steps.length > 0 ? await readReceiverStates(sql) : [];
-    const steps = observed.steps.map((step) => ({
-      ...step,
-      receivers: awaitedReceivers(step, receivers),
-    }));
-    const before = rows.map(({ facts }) => facts);
+    const steps: AwaitingStep[] = [];
+    for (const step of observed.steps) {
+      const quietGaps = await readQuietGaps(sql, step, nowMs);
+      steps.push({ ...step, quietGaps, culprit: findCulprit(step, receivers) });
+    }
     const stalls: StoredStall[] = [];
-    for (const stall of findStalls(steps, before, observed.at.getTime()))
-      stalls.push(await withOrders(sql, stall, steps));
+    for (const stall of findStalls(steps, before, nowMs))
+      stalls.push(await withOrders(sql, stall, steps, nowMs));
     if (stalls.length + before.length === 0) return;
     await sql.query("store stalls", STORE, [
       stalls.map(({ key }) => key),
@@ -62,26 +87,44 @@ export function judgeStalls(pool: SqlPool): Promise<void> {
   });
 }
 
-/** A stuck queue also holds the orders that are not due yet, but none that it had delivered before, such as abandoned ones. */
 async function withOrders(
   sql: Sql,
   stall: Stall,
   steps: readonly AwaitingStep[],
+  nowMs: number,
 ): Promise<StoredStall> {
-  const { backlog = 0, emptyAtMs = 0, clearedAtMs = 0 } = stall.receiver?.reading ?? {};
-  const count = async (ids: readonly string[], ...bounds: readonly (number | null)[]) =>
-    (await sql.query<StoredStall>("count stalled orders", COUNT_WAITING, [ids, ...bounds]))[0];
-  if (stall.isInQueue) {
-    const ids = steps.flatMap(({ id, receivers }) =>
-      receivers.some((one) => receiverKeyOf(one) === stall.key) ? id : [],
-    );
-    const queued = await count(ids, 0, Math.max(emptyAtMs, clearedAtMs), backlog);
-    if (queued?.count) return { ...stall, ...queued };
-  }
-  // Where orders are often abandoned, those from before the stall are not part of it.
-  const quiet = steps.filter((step) => step.id in stall.steps && step.quiet > 0);
-  const ids = quiet.length > 0 ? quiet.map(({ id }) => id) : Object.keys(stall.steps);
-  const fromMs = Math.min(stall.sinceMs, ...quiet.flatMap(({ sinceMs }) => sinceMs ?? []));
-  const waiting = await count(ids, fromMs, 0, null);
-  return { ...stall, orderIds: waiting?.orderIds ?? [] };
+  const queued = await findQueued(sql, stall, steps);
+  // Where nearly all orders go on, those that a consumer took just before it stopped belong to the stall too.
+  const firstOf = (id: string): number => {
+    const step = steps.find((one) => one.id === id && isExpectedToGoOn(one.summary.usual));
+    return step?.firstWaiting[0]?.atMs ?? Infinity;
+  };
+  const ranges = Object.fromEntries<TimeRange>(
+    queued.length > 0
+      ? queued.map(({ id, atMs }) => [id, [Math.min(atMs, firstOf(id)) - 1, nowMs]])
+      : Object.entries(stall.steps).map(([id, { range }]) => [id, range]),
+  );
+  const values = [JSON.stringify(ranges)];
+  const [orders] = await sql.query<StoredStall>("count stalled orders", COUNT_WAITING, values);
+  return { ...stall, ranges, count: 0, orderIds: [], ...orders };
+}
+
+/** A stuck queue also holds the orders that are not due yet, but none that it had delivered before, such as abandoned ones. */
+async function findQueued(
+  sql: Sql,
+  { key, receiver, isInQueue }: Stall,
+  steps: readonly AwaitingStep[],
+): Promise<readonly { readonly id: string; readonly atMs: number }[]> {
+  if (!isInQueue || receiver?.reading === undefined) return [];
+  const own = steps.filter(
+    ({ culprit: { receivers, stuck } }) =>
+      receivers.length === 1 && stuck.some((one) => receiverKeyOf(one) === key),
+  );
+  // Where nothing has ever followed, as after a cancellation, orders count only if no other step is known to need the receiver.
+  const continued = own.filter(({ next }) => next.length > 0);
+  const ids = (continued.length > 0 ? continued : own).map(({ id }) => id);
+  // The backlog is some seconds old, so it is only used as a bound if the queue was never seen empty.
+  const drainedAtMs = drainedAtOf(receiver);
+  const values = [ids, drainedAtMs, drainedAtMs > 0 ? null : receiver.reading.backlog];
+  return sql.query("find queued orders", FIRST_QUEUED, values);
 }

@@ -19,7 +19,7 @@ export async function listStalls(sql: Sql): Promise<ListedStall[]> {
   const rows = await sql.query<{ facts: StoredStall; nowMs: number }>("list stalls", LIST);
   const stalls: ListedStall[] = [];
   for (const { facts, nowMs } of rows) {
-    const { orderIds, steps: _, ...stall } = facts;
+    const { orderIds, steps: _, ranges: _ranges, ...stall } = facts;
     const [described] = await sql.query<Pick<ListedStall, "projects" | "subjects">>(
       "describe stall",
       DESCRIBE,

@@ -5,11 +5,17 @@ const STEPS_MAX = 500;
 
 const HAS_OPEN = `SELECT 1 AS one FROM sagascope.observed_step s WHERE ${HAS_OPEN_ORDER} LIMIT 1`;
 
-/** Without `finalTypes` every order is open, so the steps at which orders usually end are left out. */
+/** Whether no order has gone on from the step `s`, while others have got as far by another way, as with a cancellation. */
+const IS_SIDE_END = `json_array_length(summary -> 'next') = 0 AND EXISTS (
+  SELECT FROM sagascope.observed_step other
+  WHERE other.id <> s.id AND other.kind = s.kind AND json_array_length(other.types) >= json_array_length(s.types))`;
+
+/** Without `finalTypes` every order is open, so the steps at which orders end are left out. */
 const IN_PROGRESS = `
   SELECT e.subject, o.arrived_at AS at FROM (
     SELECT o.* FROM (
       SELECT id FROM sagascope.observed_step s WHERE (summary ->> 'isEnd')::boolean IS NOT TRUE AND ${HAS_OPEN_ORDER}
+        AND (${IS_SIDE_END}) IS NOT TRUE
       ORDER BY sampled DESC, id LIMIT ${STEPS_MAX}) s
     CROSS JOIN LATERAL (
       SELECT * FROM sagascope.observed_order WHERE step_id = s.id AND is_open ORDER BY arrived_at DESC LIMIT $1) o

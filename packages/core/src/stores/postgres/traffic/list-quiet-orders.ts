@@ -1,5 +1,5 @@
 import { groupBy } from "../../../kernel/group-by.ts";
-import { awaitedReceivers } from "../../../operations/diagnosis/awaited-receivers.ts";
+import { findCulprit } from "../../../operations/diagnosis/culprit.ts";
 import {
   judgeWait,
   mayBeQuiet,
@@ -9,20 +9,17 @@ import {
   HISTORY_MS,
   isExpectedToGoOn,
   PEERS_MIN,
+  type TimeRange,
 } from "../../../operations/diagnosis/usual-step.ts";
 import type { PausedComparison, Usually } from "../../../operations/diagnosis/usually.ts";
-import { isConfirmedBy } from "../../../operations/incidents/stall-rule.ts";
 import type { NewAddress } from "../../../receivers/new-addresses.ts";
-import { type ReceiverState, whereIsMessage } from "../../../receivers/receiver-state.ts";
+import type { ReceiverState } from "../../../receivers/receiver-state.ts";
+import { readStoredStalls, type StoredStall } from "../incidents/judge-stalls.ts";
 import { readReceiverStates } from "../projects/receiver-readings.ts";
 import type { Sql } from "../sql.ts";
-import {
-  listObservedSteps,
-  type ObservedStep,
-  readWaits,
-  type WaitingOrder,
-} from "./list-observed-steps.ts";
+import { listObservedSteps, type ObservedStep } from "./list-observed-steps.ts";
 import { listUnobserved } from "./read-usually.ts";
+import { rangesOf, readWaits, type WaitingOrder } from "./read-waits.ts";
 
 /** Per group. */
 const LISTED_MAX = 100;
@@ -36,10 +33,10 @@ interface QuietGroup {
   readonly count: number;
   /** The evidence for the order that has waited longest. */
   readonly usually: Usually;
-  /** The receivers that these orders wait for. */
+  /** The culprit, or the candidates between which no fact decides. */
   readonly receivers: readonly ReceiverState[];
-  /** Set if they are listed only because their messages wait in a stuck queue. */
-  readonly isQueued?: boolean;
+  /** The incident that counts these orders. */
+  readonly stall?: Pick<StoredStall, "key" | "isInQueue" | "isOvertaken">;
   /** The longest wait first. A long list is cut. */
   readonly orders: readonly WaitingOrder[];
 }
@@ -48,7 +45,7 @@ interface QuietGroup {
 export interface QuietOrders extends PausedComparison {
   /** The largest first. */
   readonly groups: readonly QuietGroup[];
-  /** Orders with too few similar ones for a verdict, which have stopped where most of those went on; and queued ones. */
+  /** Orders with too few similar ones for a verdict, which have stopped where most of those went on; and the other orders of incidents. */
   readonly possible: readonly QuietGroup[];
   /** Set if an order is listed. */
   readonly newAddresses?: readonly NewAddress[];
@@ -63,14 +60,13 @@ export async function listQuietOrders(sql: Sql): Promise<QuietOrders> {
   const { steps, ...state } = await listObservedSteps(sql, { oldestMax: LISTED_MAX });
   const receivers = await readReceiverStates(sql);
   const nowMs = state.at.getTime();
-  const all = steps.flatMap((step) => groupOf(step, receivers, nowMs));
-  for (const step of steps)
-    all.push(
-      ...(await withFirstOrders(sql, step, nowMs)).flatMap((one) => groupOf(one, receivers, nowMs)),
-    );
+  const stalls = await readStoredStalls(sql);
+  const all: QuietGroup[] = [];
+  for (const step of steps) all.push(...(await groupsAt(sql, step, stalls, receivers, nowMs)));
   const groups = merged(all.filter(({ usually }) => usually.verdict === "quiet"));
-  const possible = merged(all.filter(({ usually }) => mayBeQuiet(usually)));
-  for (const step of steps) possible.push(...(await queuedAt(sql, step, receivers, nowMs)));
+  const possible = merged(
+    all.filter(({ usually, stall }) => (stall ? usually.verdict !== "quiet" : mayBeQuiet(usually))),
+  );
   const [progress] = await sql.query<Pick<QuietOrders, "hasOrders" | "hasVerdicts">>(
     "check for orders",
     PROGRESS,
@@ -81,63 +77,52 @@ export async function listQuietOrders(sql: Sql): Promise<QuietOrders> {
   };
 }
 
-/** The orders of a step that is not otherwise listed, such as the last, if an incident counts them as waiting in a stuck queue. */
-async function queuedAt(
+/** A step's orders that an incident counts, its other due ones, and those from before any went on. */
+async function groupsAt(
   sql: Sql,
   step: ObservedStep,
+  stalls: readonly StoredStall[],
   states: readonly ReceiverState[],
   nowMs: number,
 ): Promise<QuietGroup[]> {
-  const { reading } = awaitedReceivers(step, states).find((one) => isConfirmedBy(one, step)) ?? {};
-  const [own] = [groupOf(step, states, nowMs)].flat();
-  if (!reading || !own || own.usually.verdict === "quiet" || mayBeQuiet(own.usually)) return [];
-  const fromMs = Math.max(reading.emptyAtMs ?? 0, reading.clearedAtMs ?? 0, nowMs - HISTORY_MS);
-  const due = await readWaits(sql, step.id, [[fromMs, nowMs]], LISTED_MAX, nowMs);
-  // If the queue was never seen empty, it may hold any of them.
-  if (due.total > reading.backlog) return [];
-  return [groupOf({ ...step, due }, states, nowMs)]
-    .flat()
-    .map((one) => ({ ...one, isQueued: true }));
-}
+  const { receivers, stuck } = findCulprit(step, states);
+  const groupOf = ({ total, oldest }: ObservedStep["due"], isHeld: boolean): QuietGroup[] =>
+    oldest.slice(0, 1).map(({ waitedMs }) => {
+      const usually = judgeWait(step.after, nowMs - waitedMs, step.summary, nowMs);
+      return { count: total, usually: withBrokerFacts(usually, isHeld), receivers, orders: oldest };
+    });
+  const found = stalls.find(({ ranges }) => ranges?.[step.id]);
+  const range = found?.ranges?.[step.id];
+  const read = (ranges: readonly TimeRange[]) => readWaits(sql, step.id, ranges, LISTED_MAX, nowMs);
+  const readOthers = (ranges: readonly TimeRange[]) =>
+    read(range ? ranges.flatMap((one) => without(one, range)) : ranges);
 
-/** The step with the orders from before any went on. If there are many, the process used to end there. */
-async function withFirstOrders(
-  sql: Sql,
-  step: ObservedStep,
-  nowMs: number,
-): Promise<ObservedStep[]> {
+  const groups: QuietGroup[] = [];
+  if (found && range) {
+    const { key, isInQueue, isOvertaken } = found;
+    for (const group of groupOf(await read([range]), isInQueue || isOvertaken === true))
+      groups.push({ ...group, stall: { key, isInQueue, isOvertaken } });
+    groups.push(...groupOf(await readOthers(rangesOf(step.summary, nowMs)), false));
+  } else groups.push(...groupOf(step.due, stuck.length > 0 && stuck.length === receivers.length));
   const { usual } = step.summary;
-  if (!isExpectedToGoOn(usual)) return [];
-  const due = await readWaits(
-    sql,
-    step.id,
-    [[nowMs - HISTORY_MS, usual.sinceMs]],
-    PEERS_MIN,
-    nowMs,
-  );
-  return due.total < PEERS_MIN ? [{ ...step, due }] : [];
+  if (!isExpectedToGoOn(usual)) return groups;
+  // If many orders are from before any went on, the process used to end at this step.
+  const first = await readOthers([[nowMs - HISTORY_MS, usual.sinceMs]]);
+  return first.total < PEERS_MIN ? [...groups, ...groupOf(first, false)] : groups;
 }
 
-function groupOf(
-  step: ObservedStep,
-  states: readonly ReceiverState[],
-  nowMs: number,
-): QuietGroup | [] {
-  const { total, oldest, newest } = step.due;
-  if (oldest[0] === undefined) return [];
-  const receivers = awaitedReceivers(step, states);
-  const storedAtMs = newest.find(({ isWaiting }) => isWaiting)?.storedAtMs ?? 0;
-  const usually = withBrokerFacts(
-    judgeWait(step.after, nowMs - oldest[0].waitedMs, step.summary, nowMs),
-    receivers.map((one) => ({ message: whereIsMessage(one, storedAtMs) })),
-  );
-  return { count: total, usually, receivers, orders: oldest };
+function without([fromMs, toMs]: TimeRange, [cutFromMs, cutToMs]: TimeRange): TimeRange[] {
+  const parts: TimeRange[] = [
+    [fromMs, Math.min(toMs, cutFromMs)],
+    [Math.max(fromMs, cutToMs), toMs],
+  ];
+  return parts.filter(([low, high]) => low < high);
 }
 
 /** Several steps can end with one event. With parallel steps, they can lack different ones. */
 function merged(groups: readonly QuietGroup[]): QuietGroup[] {
-  const placeOf = ({ usually: { after, next, isUnconfirmed } }: QuietGroup): string =>
-    JSON.stringify([after, { ...next[0], count: undefined }, isUnconfirmed]);
+  const placeOf = ({ usually: { after, next, isUnconfirmed }, stall }: QuietGroup): string =>
+    JSON.stringify([after, { ...next[0], count: undefined }, isUnconfirmed, stall?.key]);
   const longestFirst = groups.toSorted(
     (one, other) => other.usually.waitedMs - one.usually.waitedMs,
   );

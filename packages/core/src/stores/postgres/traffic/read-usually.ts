@@ -1,4 +1,4 @@
-import { awaitedReceivers, receivesAny } from "../../../operations/diagnosis/awaited-receivers.ts";
+import { drainedAtOf, findCulprit } from "../../../operations/diagnosis/culprit.ts";
 import { type Order, type Visit, visitsOf } from "../../../operations/diagnosis/observed-order.ts";
 import {
   judgeOrder,
@@ -12,11 +12,11 @@ import type {
   Comparison,
   PausedComparison,
 } from "../../../operations/diagnosis/usually.ts";
-import { withTied } from "../../../operations/diagnosis/usually-text.ts";
+import { isInQueue } from "../../../operations/diagnosis/usually-text.ts";
 import { isObservedStory, type Story } from "../../../operations/story/story.ts";
 import { findSender, type KnownServices } from "../../../projects/senders.ts";
 import type { NewAddress } from "../../../receivers/new-addresses.ts";
-import { type ReceiverState, whereIsMessage } from "../../../receivers/receiver-state.ts";
+import { isStuck, type ReceiverState, whereIsMessage } from "../../../receivers/receiver-state.ts";
 import { newAddressText } from "../../../receivers/receiver-text.ts";
 import { listNewAddresses } from "../projects/broker-surveys.ts";
 import { readReceiverStates } from "../projects/receiver-readings.ts";
@@ -24,6 +24,7 @@ import type { Sql } from "../sql.ts";
 import { listInputs } from "../workers/list-inputs.ts";
 import { isIndexCurrent } from "./index-orders.ts";
 import { readKnownServices, readOrders } from "./read-orders.ts";
+import { rangesOf, readProgress, readWaits } from "./read-waits.ts";
 import { readSummary, sampleSequences } from "./summarize-steps.ts";
 import { readKindLimit, stepIdOf } from "./write-orders.ts";
 
@@ -86,17 +87,25 @@ export async function compareSubject(
   const usually = judgeOrder(own, summary, nowMs);
   if (usually === undefined || usually.verdict === "final") return { usually, sequence };
   const trigger = usually.next.length > 0 ? (summary.trigger ?? usually.after) : usually.after;
+  const stepId = stepIdOf(step);
+  const storedAtMs = Date.parse(read.lastAt);
   const states = await readReceiverStates(sql);
+  // Other orders matter only beside a stuck receiver, and all finished orders are at an end.
+  const due =
+    states.some(isStuck) && !summary.isEnd
+      ? await readWaits(sql, stepId, rangesOf(summary, nowMs), 0, nowMs)
+      : { newest: [{ atMs: visit.atMs, storedAtMs, isWaiting: true }] };
+  const facts = { types: sequence, trigger, next: usually.next, summary, due };
+  const culprit = findCulprit({ ...facts, ...(await readProgress(sql, stepId, summary)) }, states);
   const receivers: AwaitedReceiver[] = [];
-  for (const state of awaitedReceivers({ types: sequence, trigger, next: usually.next }, states)) {
-    const located = await locateMessage(sql, state, stepIdOf(step), Date.parse(read.lastAt));
-    const hasLast = receivesAny(state, withTied(usually.after));
-    receivers.push(hasLast ? located : { ...located, hasEarlierEvent: true });
+  for (const state of culprit.receivers) {
+    const located = await locateMessage(sql, state, stepId, storedAtMs);
+    receivers.push(culprit.stuck.includes(state) ? { ...located, isBlocking: true } : located);
   }
   const isLate = usually.verdict === "quiet" || mayBeQuiet(usually);
   const newAddresses = isLate ? await listUnobserved(sql) : [];
   return {
-    usually: withBrokerFacts(usually, receivers),
+    usually: withBrokerFacts(usually, isInQueue(receivers)),
     sequence,
     ...(receivers.length > 0 && { receivers }),
     ...(newAddresses.length > 0 && { newAddresses }),
@@ -127,7 +136,7 @@ async function locateMessage(
   const receiver = { name, address, broker, reading, unread };
   const message = whereIsMessage(state, storedAtMs);
   if (message !== "waiting" || reading === undefined) return { ...receiver, message };
-  const values = [stepId, reading.emptyAtMs ?? 0, reading.backlog];
+  const values = [stepId, drainedAtOf(state), reading.backlog];
   const [row] = await sql.query<{ count: number }>("count waiting orders", COUNT_WAITING, values);
   return { ...receiver, message, orders: Math.max(1, row?.count ?? 0) };
 }

@@ -17,13 +17,19 @@ const INSERT_STEPS = `
 const ORDER_VALUES = "step_id, arrived_at, is_open, times, live_seqs, last_seq, last_at";
 const valuesOf = (row: string): string => ORDER_VALUES.replace(/\w+/g, `${row}.$&`);
 
+/** A resolved order stays closed until it has a new event. */
+const NEW_VALUES = valuesOf("excluded").replace(
+  "excluded.is_open",
+  "$& AND o.resolved_seq IS DISTINCT FROM excluded.last_seq",
+);
+
 const UPSERT_ORDERS = `
   INSERT INTO sagascope.observed_order AS o (id, ${ORDER_VALUES})
   SELECT id, "stepId", to_timestamp("atMs" / 1000), "isOpen", times, "liveSeqs", "lastSeq", "lastAt"
   FROM json_to_recordset($1::json) AS n (id bigint, "stepId" bigint, "atMs" float8, "isOpen" boolean, times float8[],
                                          "liveSeqs" float8[], "lastSeq" bigint, "lastAt" timestamptz)
-  ON CONFLICT (id) DO UPDATE SET (${ORDER_VALUES}) = (${valuesOf("excluded")})
-  WHERE (${valuesOf("o")}) <> (${valuesOf("excluded")})`;
+  ON CONFLICT (id) DO UPDATE SET (${ORDER_VALUES}) = (${NEW_VALUES})
+  WHERE (${valuesOf("o")}) <> (${NEW_VALUES})`;
 
 /** An event that is stored late changes the steps that its order seemed to have passed. */
 const REPLACE_VISITS = `
