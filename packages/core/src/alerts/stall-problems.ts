@@ -47,7 +47,7 @@ function headlineOf(stall: ListedStall): string {
   if (isInQueue) return `${are} waiting for ${candidatesText(receiversOf(stall))}.`;
   if (!isOvertaken)
     return `${are} ${hasOpeningHours ? "" : "possibly "}quiet after ${after.event}.`;
-  // A later message of the same queue has been handled, so theirs have left it.
+  // The receiver has handled a later message, so these orders' messages are no longer in its queue.
   const consumed = receiver ? `, which was consumed from ${receiver.address}` : "";
   return `${orders} reached ${after.event}${consumed}, and nothing followed, although later orders went on.`;
 }

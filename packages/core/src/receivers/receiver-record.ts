@@ -22,9 +22,9 @@ export interface StoredReading extends ReceiverCounts {
   readonly rise?: Rise | undefined;
   /** The current stoppage, and how much of it is counted in `days`. */
   readonly stuck?: { readonly sinceMs: number; readonly watchedMs: number } | undefined;
-  /** The latest reading without a consumer, if no progress has been seen since. */
+  /** When the queue was last seen without a consumer. Cleared once the receiver makes progress. */
   readonly stoppedAtMs?: number | undefined;
-  /** The latest reading by which the queue had been polled with `basic.get` again. */
+  /** The time of the latest reading that showed new `basic.get` requests. */
   readonly polledAtMs?: number | undefined;
   /** When the backlog was last 0. */
   readonly emptyAtMs?: number | undefined;
@@ -55,7 +55,10 @@ const GROWING_AFTER_MS = 2 * MINUTE_MS;
 const DIP_MAX = 0.1;
 /** A stoppage that is seen before and after a restart of the workers is one stoppage. */
 const STOPPAGE_GAP_MAX_MS = 15 * MINUTE_MS;
-/** A consumer that crashes lowers the backlog by what it prefetches, but not for this long. */
+/**
+ * How long a consumer must stay connected to count as recovered if no acknowledgement is seen. A lower backlog is no proof,
+ * because a crashing consumer lowers it briefly by its prefetch.
+ */
 const RECOVERED_AFTER_MS = 2 * MINUTE_MS;
 /** A service that polls its queue counts as a consumer for this long after each poll. */
 const POLL_GAP_MAX_MS = 2 * MINUTE_MS;
@@ -115,7 +118,7 @@ export function addSample(
     broker,
     atMs,
     last: {
-      // The totals are missing while the management API is down, and must not seem to jump when it is back.
+      // Keep the last totals while the management API is down. Otherwise, all earlier polls would count as new when it is back.
       ...{ acks: earlier?.acks, polls: earlier?.polls },
       ...counts,
       ...cleared,

@@ -21,7 +21,7 @@ interface MapUrl {
   readonly showsFindings: boolean;
   /** Whether the user has opened or closed the quiet orders. */
   readonly showsQuiet: boolean | undefined;
-  /** The key of the incident whose orders alone are listed. */
+  /** If set, the list of quiet orders shows only the orders of the incident with this key. */
   readonly stallKey: string | undefined;
   readonly setShowsQuiet: (isShown: boolean) => void;
   readonly setView: (view: MapUrl["view"]) => void;

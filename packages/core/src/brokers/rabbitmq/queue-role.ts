@@ -6,7 +6,7 @@ export type QueueRole = "service" | "retry" | "error";
 /** What the broker shows of a queue. */
 export interface QueueFacts {
   readonly name: string;
-  /** Undefined if they could not be counted. */
+  /** Undefined if the consumers could not be counted. */
   readonly consumers?: number | undefined;
   readonly hasTtl: boolean;
   readonly hasDeadLetterExchange: boolean;
@@ -18,7 +18,7 @@ const DELAY_WORD = / (retry|retries|delay(s|ed)?|wait(ing)?) /;
 /** `failed` counts only as the whole name, which is Symfony's, because `payment.failed` is usually a service's queue. */
 const ERROR_WORD = / (errors?|parking ?lot|poison) |^ failed $/;
 
-/** Decide what a queue is for: by the broker's facts, and then by a whole word in its name if it has no consumer. */
+/** Classify a queue by its settings and messages or, if it has no consumer, by a whole word in its name. */
 export function roleOfQueue(queue: QueueFacts): QueueRole {
   const { name, consumers, hasTtl, hasDeadLetterExchange, getsFailures } = queue;
   if (consumers) return isDeadLetterName(name) ? "error" : "service";

@@ -56,17 +56,18 @@ export function rabbitFailure(message: RawMessage, queue: string, vhost: string)
 }
 
 /**
- * A service that publishes a failed message itself keeps the `x-death` of earlier attempts, so its own header describes
- * the last failure. Only if the newest death is a rejection has the broker moved the message here.
+ * Prefer the service's own error header to `x-death`. A service that republishes a failed message keeps the `x-death` of earlier
+ * attempts, so its own header describes the last failure. The exception is a newest `x-death` that is a rejection: the broker
+ * then dead-lettered the message itself.
  */
 function withOwnError(message: RawMessage, failure: RabbitFailure): RabbitFailure {
   const [newest] = deathsOf(message);
-  const isFrameworks = (springFailure(message) ?? rascalFailure(message)) !== undefined;
+  const hasFrameworkError = (springFailure(message) ?? rascalFailure(message)) !== undefined;
   const [, text] =
     Object.entries(message.headers).find(
       ([name, value]) => OWN_ERROR_HEADER.test(name) && !/^(true|false|\d*)$/.test(value),
     ) ?? [];
-  if (text === undefined || isFrameworks || (newest && wasDelivered(newest))) return failure;
+  if (text === undefined || hasFrameworkError || (newest && wasDelivered(newest))) return failure;
   const { origin, possibleOrigin } = failure;
   return { origin, possibleOrigin, error: { name: "Error", message: text } };
 }

@@ -26,8 +26,8 @@ export function lookUpQueue(
 }
 
 /**
- * Like {@link lookUpQueue}, but a queue whose node has stopped is unavailable. RabbitMQ answers 404 for that too, and only
- * its text differs from "no queue".
+ * Like {@link lookUpQueue}, but reports a queue whose node has stopped as unavailable instead of missing. RabbitMQ answers 404
+ * in both cases, so only the error text distinguishes them.
  */
 export function countQueue(
   connection: RabbitConnection,

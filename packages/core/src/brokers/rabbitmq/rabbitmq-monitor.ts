@@ -55,7 +55,11 @@ export function rabbitMonitor(options: Options): BrokerMonitor {
       try {
         const { messageCount, consumerCount } = await countQueue(connection, name);
         // A quorum queue whose leader does not answer is reported as empty and without consumers.
-        if (messageCount + consumerCount === 0 && managed?.type === "quorum" && isInDoubt(managed))
+        if (
+          messageCount + consumerCount === 0 &&
+          managed?.type === "quorum" &&
+          hasSuspectCounts(managed)
+        )
           throw new BrokerUnavailableError(NAME, `queue '${name}' has conflicting counts`);
         // The messages of a consumer that has just left are among the ready ones again.
         const held = consumerCount === 0 ? 0 : (managed?.messages_unacknowledged ?? 0);
@@ -103,12 +107,12 @@ function countsOf(queue: ManagedQueue | undefined): ReceiverCounts | undefined {
   };
 }
 
-/** Whether a quorum queue has consumers by the statistics, or has lost the majority of its nodes. */
-function isInDoubt({ consumers, members = [], online }: ManagedQueue): boolean {
+/** Whether to distrust a quorum queue's zero counts: the management API reports consumers, or the queue has lost its majority. */
+function hasSuspectCounts({ consumers, members = [], online }: ManagedQueue): boolean {
   return Boolean(consumers) || (online !== undefined && 2 * online.length <= members.length);
 }
 
-/** A message that needs no acknowledgement is handled once it is delivered. */
+/** The running totals of acknowledgements and polls. A delivery with automatic acknowledgement counts as acknowledged. */
 function totalsOf(queue: ManagedQueue | undefined): Pick<ReceiverCounts, "acks" | "polls"> {
   const stats = queue?.message_stats;
   if (!stats) return {};

@@ -1,4 +1,4 @@
-// The wording of an observed order's wait: one sentence of fact, and at most one of doubt. Browser-safe.
+// Describes an observed order's wait: one sentence with the facts, and at most one with a caveat. Browser-safe.
 
 import { plural } from "../../kernel/plural.ts";
 import { candidatesText, receiverText } from "../../receivers/receiver-text.ts";
@@ -16,7 +16,7 @@ import {
 
 interface ComparisonSentences {
   readonly sentences: readonly string[];
-  /** Whether the order is quiet or in a stuck queue, so that these sentences are the whole diagnosis. */
+  /** Whether the order is quiet or in a stuck queue. The diagnosis then consists of `sentences` alone. */
   readonly isStalled: boolean;
 }
 

@@ -1,4 +1,5 @@
-// Which receiver holds up the orders at a step. The diagnosis, incidents, quiet orders and the map all ask here. Browser-safe.
+// Finds the culprit: the receiver that blocks the orders at a step. Used by the diagnosis, incidents, the list of quiet orders and
+// the map. Browser-safe.
 
 import { MINUTE_MS } from "../../kernel/time-units.ts";
 import type { ReceiverDefinition } from "../../projects/project.ts";
@@ -14,11 +15,14 @@ import { isDue, WAIT_MIN_MS } from "./usual-step.ts";
 import type { TiedEvent, TopicEvent } from "./usually.ts";
 import { withTied } from "./usually-text.ts";
 
-/** Orders that wait in a stuck queue prove a stall if it is less likely than this that all of them were abandoned. */
+/** A stuck receiver is blamed only if the probability that all the orders in its queue were merely abandoned is below this. */
 const COINCIDENCE_MAX = 0.005;
-/** Orders that waited before a receiver stopped show another cause if it is less likely than this that they were abandoned. */
+/**
+ * A stuck receiver is not blamed if orders were overdue before it stopped, and the probability that they were merely abandoned
+ * is below this.
+ */
 const EARLIER_COINCIDENCE_MAX = 0.05;
-/** A consumer that has just left may have handled orders since the reading that last found it missing. */
+/** An order that advances this soon after a queue lost its consumer may still have been handled by that consumer. */
 const BYPASS_AFTER_MS = 2 * MINUTE_MS;
 /** A stoppage is noticed up to two readings after it begins. */
 const READING_LAG_MS = 30_000;
@@ -26,9 +30,9 @@ const READING_LAG_MS = 30_000;
 type Subscriber = Pick<ReceiverDefinition, "name" | "topic" | "types">;
 
 interface StepEvents {
-  /** The types that the step's orders have had. */
+  /** The event types that the orders at this step already have. */
   readonly types: readonly TopicEvent[];
-  /** The event that the next one answers, or else the last. */
+  /** The event that triggers the next one or, if that is unknown, the order's last event. */
   readonly trigger: TiedEvent;
   /** The most frequent first. */
   readonly next: readonly TiedEvent[];
@@ -40,9 +44,9 @@ export interface Arrival {
   readonly storedAtMs: number;
 }
 
-/** When a step's orders stopped going on. */
+/** The point at which orders stopped advancing from a step. */
 export interface StepProgress {
-  /** The arrival of the newest order that has had the most frequent next type. */
+  /** When the newest order that advanced to the most frequent next type had reached this step. */
   readonly passedAtMs?: number | undefined;
   /** The first orders that have arrived since then, and still wait. */
   readonly firstWaiting: readonly Arrival[];
@@ -52,20 +56,23 @@ export interface StepProgress {
 
 export interface WaitingStep extends StepEvents, StepProgress {
   readonly summary: Pick<StepSummary, "usual" | "firstMs" | "isEnd">;
-  /** The newest orders that have had enough time to go on, newest first. */
+  /** The newest orders that have had enough time to advance, newest first. */
   readonly due: { readonly newest: readonly (Arrival & { readonly isWaiting: boolean })[] };
 }
 
 export interface Culprit {
-  /** One is the culprit. Several are candidates between which no fact decides, with the stuck ones first. */
+  /** The culprit or, if the evidence does not identify one, all candidates, with the stuck ones first. */
   readonly receivers: readonly ReceiverState[];
-  /** Those of them that are stuck, and have a waiting order's message. */
+  /** The `receivers` that are stuck, and whose queue holds a waiting order's message. */
   readonly stuck: readonly ReceiverState[];
-  /** Those of the stuck ones that the orders depend on, however few orders wait. */
+  /** The `stuck` receivers that the orders are known to depend on. These can cause a stall even if few orders wait. */
   readonly confirmed: readonly ReceiverState[];
 }
 
-/** The receivers that a step may wait for by the project's declarations alone: the next type's sender, or else those of the trigger. */
+/**
+ * The receivers that a step may wait for, judged only by the project's declarations: the service that sends the next event type,
+ * or else every receiver of the triggering event.
+ */
 export function declaredReceivers<Receiver extends Subscriber>(
   step: StepEvents,
   receivers: readonly Receiver[],
@@ -74,13 +81,13 @@ export function declaredReceivers<Receiver extends Subscriber>(
   return senders.length > 0 ? senders : triggeredBy(step, receivers);
 }
 
-/** The broker's facts decide first, and then the declarations. */
+/** Find the receiver that blocks a step's orders. The broker's readings take precedence over the project's declarations. */
 export function findCulprit(step: WaitingStep, all: readonly ReceiverState[]): Culprit {
   const waiting = [...step.firstWaiting, ...step.due.newest.filter((one) => one.isWaiting)];
   const isHolding = (one: ReceiverState) => waiting.some((order) => holds(one, order));
   if (step.next.length === 0 || step.summary.isEnd) {
     const triggered = triggeredBy(step, all);
-    const stuck = triggered.filter((one) => isHolding(one) && mayOweNextEvent(one, step));
+    const stuck = triggered.filter((one) => isHolding(one) && mayBlockNextEvent(one, step));
     return { receivers: stuck.length > 0 ? stuck : triggered, stuck, confirmed: stuck };
   }
   const needed = all.filter((one) => !isBypassed(one, step));
@@ -91,7 +98,8 @@ export function findCulprit(step: WaitingStep, all: readonly ReceiverState[]): C
   const stopped = possible.filter(
     (one) => isHolding(one) && stoppedWithOrders(one, step, known.includes(one)),
   );
-  // A working receiver is ruled out only if it has since been empty, and a stuck one was seen to stop.
+  // Rule out a receiver that has no reading. Rule out any other only if its queue has drained since the first waiting order was
+  // stored, and a stopped receiver was seen working earlier.
   const isRuledOut = (one: ReceiverState): boolean =>
     one.reading === undefined ||
     (stopped.some(hasWorked) && drainedAtOf(one) >= (step.firstWaiting[0]?.storedAtMs ?? 0));
@@ -127,7 +135,7 @@ function receivesAny(receiver: Subscriber, events: readonly TopicEvent[]): boole
   );
 }
 
-/** No message that was stored by this time is still ready in the receiver's queue. */
+/** The latest time by which the receiver's queue had delivered every stored message; 0 if unknown. */
 export function drainedAtOf({ reading }: ReceiverState): number {
   return Math.max(reading?.emptyAtMs ?? 0, reading?.clearedAtMs ?? 0);
 }
@@ -136,14 +144,20 @@ function holds(receiver: ReceiverState, { storedAtMs }: Arrival): boolean {
   return isStuck(receiver) && drainedAtOf(receiver) < storedAtMs;
 }
 
-/** Whether an order went on although its message is still in a queue without a consumer, as a stopped mailer's is. */
+/**
+ * Whether an order advanced while its message was still in this receiver's queue, which has no consumer. Orders then do not
+ * depend on the receiver, as with a mailer.
+ */
 function isBypassed(receiver: ReceiverState, { passedAtMs = 0 }: WaitingStep): boolean {
   const { atMs = 0, noConsumerMs } = receiver.reading ?? {};
   if (noConsumerMs === undefined) return false;
   return passedAtMs > Math.max(atMs - noConsumerMs, drainedAtOf(receiver)) + BYPASS_AFTER_MS;
 }
 
-/** Whether the orders stopped going on when a receiver stopped: neither earlier, nor later, nor by chance. */
+/**
+ * Whether the orders stopped advancing at the time that the receiver stopped. Unless `isKnown` says that they depend on the
+ * receiver, its queue must also hold too many of them to be explained by abandoned orders.
+ */
 function stoppedWithOrders(receiver: ReceiverState, step: WaitingStep, isKnown: boolean): boolean {
   const { passedAtMs = 0, firstWaiting, summary, due } = step;
   const sinceMs = Math.max(stuckSinceOf(receiver) ?? 0, drainedAtOf(receiver));
@@ -168,10 +182,10 @@ function stoppedWithOrders(receiver: ReceiverState, step: WaitingStep, isKnown: 
 }
 
 /**
- * At a step from which orders do not go on, whether that may be because of a stuck receiver. It is not if orders ended there
- * while the receiver worked, as cancelled ones do, or if it gets all of an order's events, as an audit log does.
+ * For a step that is an end, or that no order has left: whether this stuck receiver may be the reason. It is not if orders also
+ * ended there while it worked, as cancelled orders do, or if it receives all of an order's events, as an audit log does.
  */
-function mayOweNextEvent(receiver: ReceiverState, { types, summary }: WaitingStep): boolean {
+function mayBlockNextEvent(receiver: ReceiverState, { types, summary }: WaitingStep): boolean {
   if (types.length > 1 && types.every((type) => receivesAny(receiver, [type]))) return false;
   return !hasWorked(receiver) || summary.firstMs > (stuckSinceOf(receiver) ?? 0) - WAIT_MIN_MS;
 }

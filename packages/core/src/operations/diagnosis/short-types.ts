@@ -24,12 +24,12 @@ export function packageIn(value: unknown, known: readonly string[] = []): string
   return sharedPackageOf(types.filter(Boolean));
 }
 
-/** A copy to be worded, whose event types lack the package. */
+/** A copy of `value` for display, with the package prefix removed from its event types. */
 export function withoutPackage<Value>(value: Value, name: string): Value {
   return name === "" ? value : (mapTypes(value, (type) => type.slice(name.length)) as Value);
 }
 
-/** A cause to be worded. Applying this again changes nothing. */
+/** A copy of a cause for display, with `typePackage` removed from its event types. Idempotent. */
 export function withShortTypes<Cause extends { readonly typePackage?: string }>(
   cause: Cause,
 ): Cause {

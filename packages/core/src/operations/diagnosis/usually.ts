@@ -62,7 +62,7 @@ export interface AwaitedReceiver
 /** How a subject compares with similar ones. */
 export interface Comparison extends PausedComparison {
   readonly usually?: Usually | undefined;
-  /** The culprit, or the candidates between which no fact decides. */
+  /** The culprit or, if the evidence does not identify one, all candidates. */
   readonly receivers?: readonly AwaitedReceiver[];
   /** Beside a quiet order: the topics and routing keys that have appeared at a broker, and are not observed. */
   readonly newAddresses?: readonly NewAddress[];

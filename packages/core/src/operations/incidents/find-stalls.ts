@@ -30,11 +30,11 @@ export interface Stall {
   readonly level: "new" | "warning" | "page";
   /** The culprit, if the facts show one. */
   readonly receiver?: ReceiverState | undefined;
-  /** Otherwise, the receivers between which no fact decides. */
+  /** The possible culprits, if the evidence does not identify one. */
   readonly candidates?: readonly ReceiverState[] | undefined;
   /** Whether the culprit, or every candidate, is stuck, so that the orders wait in its queue. */
   readonly isInQueue: boolean;
-  /** Whether later orders go on again, while these still wait. */
+  /** Whether later orders advance again, while the stall's orders still wait. */
   readonly isOvertaken?: boolean | undefined;
   readonly sinceMs: number;
   /** These describe its largest step. */
@@ -47,11 +47,11 @@ export interface Stall {
 
 interface StalledStep {
   readonly warnedAtMs: number;
-  /** Whether the step's own orders raise the warning, and not only the broker. */
+  /** Whether the number of waiting orders alone raises the warning, regardless of the broker's readings. */
   readonly hasTooMany: boolean;
-  /** The arrivals of its stalled orders. */
+  /** The time range in which the stalled orders reached the step. */
   readonly range: TimeRange;
-  /** The receiver in whose queue its orders were found. It stays the culprit after its repair. */
+  /** The key of the receiver in whose queue the step's orders were found. That receiver remains the culprit after it recovers. */
   readonly blamedKey?: string | undefined;
 }
 

@@ -11,7 +11,10 @@ const EXCESS_MIN = 5;
 const DEVIATIONS = 4;
 const PAGE_AFTER_MS = 10 * MINUTE_MS;
 const ATTENDED_STUCK_SHARE_MAX = 1 / 4;
-/** A queue that has been watched briefly may have been stuck for this long, such as by an earlier outage. */
+/**
+ * A receiver that has been stuck for less than this in total counts as attended, even if that is a large share of the watched
+ * time.
+ */
 const ATTENDED_STUCK_MS = 30 * MINUTE_MS;
 /** Longer than one late run of a nightly batch, or one holiday. */
 const UNATTENDED_AFTER_MS = 30 * HOUR_MS;
@@ -22,11 +25,14 @@ export const LASTING_MS = 5 * MINUTE_MS;
 export interface JudgedStep extends WaitingStep {
   readonly share?: number | undefined;
   readonly sinceMs?: number | undefined;
-  /** The newest quiet orders, oldest first. `gap` counts the orders that have arrived since the one before, up to a window's size. */
+  /** The newest quiet orders, oldest first. `gap` counts all arrivals at the step since the previous quiet order, up to `WINDOW`. */
   readonly quietGaps: readonly { readonly atMs: number; readonly gap: number }[];
 }
 
-/** How many orders of a window may wait before chance no longer explains them. A warning ends below half of the excess. */
+/**
+ * How many of `WINDOW` orders must be waiting to raise a warning, given the `share` that usually advances. An open warning needs
+ * only half of the excess over the usual number, so that it does not flap.
+ */
 function limitOf(share: number, wasWarning: boolean): number {
   const usual = WINDOW * (1 - share);
   const excess = EXCESS_MIN + DEVIATIONS * Math.sqrt(usual * share);
@@ -39,7 +45,7 @@ export function hasTooManyWaiting({ share, due }: JudgedStep, wasWarning: boolea
   return share ? waiting >= limitOf(share, wasWarning) : false;
 }
 
-/** The arrivals from the first to the last window with too many quiet orders, even if later orders have gone on. */
+/** The range of arrival times from the first to the last window that has too many quiet orders, even if later orders have advanced. */
 export function findQuietRun({ share = 0, quietGaps }: JudgedStep): TimeRange | undefined {
   const limit = limitOf(share, false);
   const windows = quietGaps.flatMap((first, at) => {
@@ -82,7 +88,10 @@ export function isStopped({ reading }: ReceiverState): boolean {
   return (reading?.noConsumerMs ?? reading?.stoppedMs) !== undefined;
 }
 
-/** Whether a receiver is known to have a consumer that keeps up most of the time. Whether a backlog is usual takes a day to tell. */
+/**
+ * Whether a receiver usually has a consumer that keeps up. That takes a day of readings, unless the receiver was seen working
+ * and has lost its consumer.
+ */
 export function isAttended(receiver: ReceiverState): boolean {
   const { watchedMs, stuckShare } = receiver;
   if (watchedMs < DAY_MS && !(isStopped(receiver) && hasWorked(receiver))) return false;

@@ -29,7 +29,7 @@ export function countQuiet({ groups }: Pick<QuietOrders, "groups">): number {
 /** The observed orders that have waited much longer than similar ones did, by their last event. */
 export function QuietCard(props: {
   readonly quiet: QuietOrders;
-  /** Lists only this incident's orders, while it has any. */
+  /** The key of an incident. While it has orders, the card lists only those. */
   readonly stallKey: string | undefined;
   readonly onClose: () => void;
 }) {

@@ -10,7 +10,7 @@ import { Button } from "@/ui/button.tsx";
 /** Resolves the `count` overtaken orders of the incident that `subject` belongs to. */
 export function ResolveOrders(props: { readonly subject: string; readonly count: number }) {
   const trpc = useTRPC();
-  // The dialog keeps the count that it opened with, and the server refuses another.
+  // The dialog keeps the count that it opened with. The server refuses the request if the count has changed since.
   const [shown, setShown] = useState<typeof props>();
   const close = () => setShown(undefined);
   const mayResolve = useHasPermission("resolve");

@@ -17,7 +17,7 @@ export interface Stalled {
 
 export interface Step extends Readonly<ProcessView["steps"][number]>, Stalled {
   readonly id: string;
-  /** Its type without a shared package, and where that comes from if another step has the same type. */
+  /** The event type without a shared package prefix, plus its source if another step has the same type. */
   readonly name: string;
   readonly receivers: readonly ProcessReceiver[];
   readonly openLetters: number;
@@ -27,7 +27,7 @@ export interface Line extends Omit<ProcessView["lines"][number], "from" | "to">,
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  /** The culprit of the orders that have stalled on it, or else the receivers that the later event may wait for. */
+  /** The receivers blamed for a stall on this line or, without a stall, those that may send the line's second event. */
   readonly receivers: readonly ProcessReceiver[];
 }
 

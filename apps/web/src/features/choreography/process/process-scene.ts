@@ -57,7 +57,7 @@ export function withReceivers(
   const more = receivers.length - names.length;
   const via = `via ${[...names, ...(more > 0 ? [`${more} more`] : [])].join(" or ")}`;
   return {
-    // Several stuck receivers are only candidates, which the row with "or" shows.
+    // If several receivers are stuck, keep the "via A or B" row to show that each is only a candidate.
     rows: stuck.length === receivers.length && stuck.length < 2 ? [numbers] : [numbers, via],
     warnings: stuck.map((one) => `${one.name}: ${troubleOf(one)}`),
   };

@@ -3,7 +3,7 @@ import { wordsOf } from "./fields.ts";
 import { type IdFields, ordersOf } from "./guess-order-id.ts";
 import { expectedOf, type Plan } from "./plan.ts";
 
-/** The words of a type that ends the order itself. `payment.completed` ends only a step. */
+/** Matches the words of an event type that ends the whole order, unlike `payment.completed`, which ends one step. */
 const ORDER_END =
   /(^| )(order|booking|saga)s? (was )?(cancell?ed|rejected|refused|completed|delivered|closed|fulfilled)( event| v\d+)*$/;
 

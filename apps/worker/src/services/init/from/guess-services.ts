@@ -2,7 +2,7 @@ import { groupBy } from "@sagascope/core/internal/group-by";
 import { wordsOf } from "./fields.ts";
 import { type Plan, withSafeNames } from "./plan.ts";
 
-/** The words that say what kind of thing a name belongs to, and not which service. */
+/** Generic words in a name, which do not identify a service. */
 const KIND_WORD = /^(exchange|ex|x|queue|q|topic|group|consumer|events?|service|svc)$/;
 
 /** An observer and a receiver that seem to be one service. */
@@ -19,7 +19,7 @@ export function serviceNameOf(name: string): string {
     .join("-");
 }
 
-/** The observers and receivers whose names agree, if no third one's does. */
+/** Pair each observer with the receiver that has the same service name, unless another observer or receiver has that name too. */
 export function guessPairs({ observers, receivers }: Plan): Pair[] {
   const singularOf = ({ name }: { readonly name: string }) => serviceNameOf(name).replace(/s$/, "");
   const receiversOf = groupBy(receivers, singularOf);
@@ -27,7 +27,7 @@ export function guessPairs({ observers, receivers }: Plan): Pair[] {
     const [receiver, ...otherReceivers] = receiversOf.get(key) ?? [];
     if (!key || !observer || !receiver || otherObservers.length + otherReceivers.length > 0)
       return [];
-    // A queue that gets nothing but this sender's types is named after what it reads, and not after its service.
+    // A queue that receives only this observer's types is named after the events that it reads, not after its own service.
     const getsOthers = receiver.types.some((type) => !observer.types.includes(type));
     const isNew = observer.name !== receiver.name;
     return getsOthers && isNew ? { name: serviceNameOf(receiver.name), observer, receiver } : [];

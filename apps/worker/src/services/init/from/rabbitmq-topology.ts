@@ -93,7 +93,8 @@ export function readTopology(
   const roleOf = (queue: Queue, getsFailures?: boolean) => {
     const exchange = settingOf(queue, "dead-letter-exchange");
     const targets = route(exchange ?? "");
-    // A queue whose expired messages reach only error queues is that of a stopped service.
+    // If expired messages reach only error queues, the TTL is no retry delay: the queue belongs to a service, which may be
+    // stopped.
     const isParking = targets.length > 0 && targets.every(isErrorQueue);
     const hasTtl = settingOf(queue, "message-ttl") !== undefined && !isParking;
     const hasDeadLetterExchange = exchange !== undefined;
@@ -120,7 +121,10 @@ export function readTopology(
   const isConsumed = receiverOf(
     ...queues.flatMap(({ name, consumers }) => (consumers ? name : [])),
   );
-  /** Whether the sample shows that a queue gets only failures, or else that it gets other services' events. */
+  /**
+   * True if all of a queue's sampled messages are failures, false if one is an event that a service consumes, and otherwise
+   * undefined.
+   */
   const getsSampledFailures = (queue: string): boolean | undefined => {
     const own = samples.filter(receiverOf(queue));
     const events = own.filter(({ failure }) => failure === undefined);

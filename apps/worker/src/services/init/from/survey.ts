@@ -30,7 +30,7 @@ export interface Address {
   readonly routingKeys?: readonly string[];
   /** Those of the keys that bind only temporary queues, and so may name a customer. */
   readonly temporaryKeys?: readonly string[];
-  /** Those of the keys that lead only to a delay queue, or belong to a retry exchange. */
+  /** The `routingKeys` that lead only to a delay queue, or belong to a retry exchange. */
   readonly retryKeys?: readonly string[];
   readonly isFanout?: boolean;
   /** Whether another exchange is bound to it as a source, so that it also carries that one's messages. */

@@ -25,7 +25,7 @@ const STORE = `
   SELECT key, facts::json, clock_timestamp() FROM unnest($1::text[], $2::text[]) AS s (key, facts)
   ON CONFLICT (key) DO UPDATE SET facts = excluded.facts, judged_at = excluded.judged_at`;
 
-/** Of the newest $3 orders that wait at some steps and were stored after $2, the first arrival at each step. */
+/** For each step in $1, the earliest arrival among the newest $3 open orders whose last event was stored after $2. */
 const FIRST_QUEUED = `
   SELECT id::text, extract(epoch FROM min(arrived_at))::float8 * 1000 AS "atMs" FROM (
     SELECT s.id, o.arrived_at FROM unnest($1::bigint[]) AS s (id) CROSS JOIN LATERAL (
@@ -47,7 +47,10 @@ const COUNT_WAITING = `
 
 /** A stall as it is stored. */
 export interface StoredStall extends Stall {
-  /** The arrivals of its orders, by step. The list of quiet orders reads the same ones. The previous release stores none. */
+  /**
+   * By step, the time range in which the stall's orders arrived. The list of quiet orders uses the same ranges. Absent if a 0.11
+   * worker stored the stall.
+   */
   readonly ranges?: Readonly<Record<string, TimeRange>>;
   readonly count: number;
   /** The orders that have waited longest. */
@@ -94,7 +97,7 @@ async function withOrders(
   nowMs: number,
 ): Promise<StoredStall> {
   const queued = await findQueued(sql, stall, steps);
-  // Where nearly all orders go on, those that a consumer took just before it stopped belong to the stall too.
+  // At a step from which nearly all orders advance, include the orders that a consumer received just before it stopped.
   const firstOf = (id: string): number => {
     const step = steps.find((one) => one.id === id && isExpectedToGoOn(one.summary.usual));
     return step?.firstWaiting[0]?.atMs ?? Infinity;
@@ -109,7 +112,10 @@ async function withOrders(
   return { ...stall, ranges, count: 0, orderIds: [], ...orders };
 }
 
-/** A stuck queue also holds the orders that are not due yet, but none that it had delivered before, such as abandoned ones. */
+/**
+ * For each step, the earliest arrival of an order whose message is in the stall's stuck queue. That includes orders that are not
+ * due yet, and excludes those whose messages were delivered before the queue got stuck, such as abandoned ones.
+ */
 async function findQueued(
   sql: Sql,
   { key, receiver, isInQueue }: Stall,
@@ -120,10 +126,10 @@ async function findQueued(
     ({ culprit: { receivers, stuck } }) =>
       receivers.length === 1 && stuck.some((one) => receiverKeyOf(one) === key),
   );
-  // Where nothing has ever followed, as after a cancellation, orders count only if no other step is known to need the receiver.
+  // A step that no order has ever left, such as a cancellation, counts only if no other step waits for the receiver.
   const continued = own.filter(({ next }) => next.length > 0);
   const ids = (continued.length > 0 ? continued : own).map(({ id }) => id);
-  // The backlog is some seconds old, so it is only used as a bound if the queue was never seen empty.
+  // The backlog reading is a few seconds old, so it limits the number of orders only if the queue was never seen empty.
   const drainedAtMs = drainedAtOf(receiver);
   const values = [ids, drainedAtMs, drainedAtMs > 0 ? null : receiver.reading.backlog];
   return sql.query("find queued orders", FIRST_QUEUED, values);

@@ -18,7 +18,7 @@ interface ResolveRequest {
   /** One of the incident's orders. */
   readonly subject: string;
   readonly actor: string;
-  /** Without a reason, the orders are only counted. */
+  /** If absent, this is a dry run that only counts the orders. */
   readonly reason?: string | undefined;
   /** The number of orders that the operator has seen. */
   readonly count?: number | undefined;

@@ -68,8 +68,8 @@ export interface Published extends PublishedCounts {
   readonly verdict?: StartVerdict | undefined;
 }
 
-/** Whether an intake has given times or `hasFailed`, which only {@link publishAndWake} stores. */
-export function hasTimes({
+/** Whether a publication has timestamps or `hasFailed` from an intake. Only {@link publishAndWake} stores those. */
+export function hasIntakeFields({
   events,
   storedAtMs,
 }: Pick<Publication, "events" | "storedAtMs">): boolean {
@@ -93,7 +93,7 @@ export async function publishAndWake({
   const { operation, text, values } =
     start !== undefined
       ? publishStart(rows, notification, start.machineId, start.subject, schema)
-      : hasTimes({ events, storedAtMs })
+      : hasIntakeFields({ events, storedAtMs })
         ? publishWithTimes(
             rows.map((row, at) => [
               ...row,

@@ -5,7 +5,7 @@ import { type Transaction, toSql } from "../transactions/transaction.ts";
 import { type Direction, requireDirection } from "./direction.ts";
 import { eventRows, type OutgoingEvent } from "./event-rows.ts";
 import {
-  hasTimes,
+  hasIntakeFields,
   type Published,
   type PublishedCounts,
   publishAndWake,
@@ -59,7 +59,7 @@ export async function lookUpAndInsert(
   for (const { envelope } of events) checkIndexable(envelope);
   const rows = eventRows(events, direction); // encoded here, so that an oversized envelope fails only its own publisher
   const publication = { sql, direction, events, rows, start, storedAtMs };
-  return sql.notifier === undefined || hasTimes(publication)
+  return sql.notifier === undefined || hasIntakeFields(publication)
     ? publishAndWake(publication)
     : publishOnPool(sql.notifier, publication);
 }

@@ -5,7 +5,10 @@ const STEPS_MAX = 500;
 
 const HAS_OPEN = `SELECT 1 AS one FROM sagascope.observed_step s WHERE ${HAS_OPEN_ORDER} LIMIT 1`;
 
-/** Whether no order has gone on from the step `s`, while others have got as far by another way, as with a cancellation. */
+/**
+ * Whether the step `s` ends a side branch, such as a cancellation: no order has left it, and another step has at least as many
+ * event types.
+ */
 const IS_SIDE_END = `json_array_length(summary -> 'next') = 0 AND EXISTS (
   SELECT FROM sagascope.observed_step other
   WHERE other.id <> s.id AND other.kind = s.kind AND json_array_length(other.types) >= json_array_length(s.types))`;

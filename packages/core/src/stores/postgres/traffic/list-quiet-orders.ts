@@ -33,7 +33,7 @@ interface QuietGroup {
   readonly count: number;
   /** The evidence for the order that has waited longest. */
   readonly usually: Usually;
-  /** The culprit, or the candidates between which no fact decides. */
+  /** The culprit or, if the evidence does not identify one, all candidates. */
   readonly receivers: readonly ReceiverState[];
   /** The incident that counts these orders. */
   readonly stall?: Pick<StoredStall, "key" | "isInQueue" | "isOvertaken">;
@@ -45,7 +45,10 @@ interface QuietGroup {
 export interface QuietOrders extends PausedComparison {
   /** The largest first. */
   readonly groups: readonly QuietGroup[];
-  /** Orders with too few similar ones for a verdict, which have stopped where most of those went on; and the other orders of incidents. */
+  /**
+   * Orders that have stopped where most similar orders advanced, but have too few of those for a verdict. Also the orders of an
+   * incident whose verdict is not `quiet`.
+   */
   readonly possible: readonly QuietGroup[];
   /** Set if an order is listed. */
   readonly newAddresses?: readonly NewAddress[];
@@ -77,7 +80,10 @@ export async function listQuietOrders(sql: Sql): Promise<QuietOrders> {
   };
 }
 
-/** A step's orders that an incident counts, its other due ones, and those from before any went on. */
+/**
+ * Divide a step's waiting orders into up to three groups: those that an incident counts, the other due ones, and those that
+ * arrived before any order had advanced from the step.
+ */
 async function groupsAt(
   sql: Sql,
   step: ObservedStep,
@@ -106,7 +112,7 @@ async function groupsAt(
   } else groups.push(...groupOf(step.due, stuck.length > 0 && stuck.length === receivers.length));
   const { usual } = step.summary;
   if (!isExpectedToGoOn(usual)) return groups;
-  // If many orders are from before any went on, the process used to end at this step.
+  // If many orders arrived before the first one advanced, the process used to end at this step, so leave them out.
   const first = await readOthers([[nowMs - HISTORY_MS, usual.sinceMs]]);
   return first.total < PEERS_MIN ? [...groups, ...groupOf(first, false)] : groups;
 }

@@ -32,7 +32,7 @@ const IS_RETRY = `e.machine_id IS NULL AND EXISTS (
 
 /**
  * A subquery for a subject's events, each with `is_retry`: whether it is another attempt at a message of the same subject.
- * Of a long history it reads both ends, so that an order in an endless retry loop still has all its steps.
+ * It reads only the start and the end of a long history, so that an order in an endless retry loop still has all its steps.
  *
  * @param condition - selects the events `e`
  */
@@ -65,7 +65,7 @@ export async function readRetryTest(
   ]);
   const verdicts = new Map(rows.map(({ seq, isRetry }) => [seq, isRetry]));
   const steps = rows.filter(({ isRetry }) => !isRetry).length;
-  // Between both ends of an order's long history there are only retries.
+  // Only both ends of a long history were read. If those are mostly retries, assume that the unread events are retries too.
   const isLoop = rows.length > EVENTS_MAX && steps <= EVENTS_MAX;
   return (event) =>
     verdicts.get(event.seq ?? "") ?? (isLoop && event.subject === subject && !event.machineId);

@@ -90,7 +90,7 @@ export async function compareSubject(
   const stepId = stepIdOf(step);
   const storedAtMs = Date.parse(read.lastAt);
   const states = await readReceiverStates(sql);
-  // Other orders matter only beside a stuck receiver, and all finished orders are at an end.
+  // The step's other orders are needed only to judge a stuck receiver. Skip them at an end step, which holds every finished order.
   const due =
     states.some(isStuck) && !summary.isEnd
       ? await readWaits(sql, stepId, rangesOf(summary, nowMs), 0, nowMs)

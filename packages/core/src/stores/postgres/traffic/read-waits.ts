@@ -11,7 +11,7 @@ import {
 import { type JudgedStep, WINDOW } from "../../../operations/incidents/stall-rule.ts";
 import type { Sql } from "../sql.ts";
 
-/** Runs are looked for among this many of a step's newest quiet orders. */
+/** `findQuietRun` searches this many of a step's newest quiet orders. */
 const GAPS_MAX = 2_000;
 
 const IS_OPEN = "o.step_id = $1 AND o.is_open";
@@ -37,7 +37,10 @@ const WAITS = `
            ORDER BY arrived_at DESC LIMIT ${WINDOW}) v
      JOIN sagascope.observed_order o ON o.id = v.order_id) AS newest`;
 
-/** For step $1 and its most frequent next type $2. Another type, such as a cancellation, can come while a service is down. */
+/**
+ * The `StepProgress` of step $1. Only its most frequent next type, $2, counts as progress, because another type, such as a
+ * cancellation, can arrive while a service is down.
+ */
 const PROGRESS = `
   WITH passed AS (
     SELECT (SELECT v.arrived_at FROM sagascope.observed_visit v
@@ -67,7 +70,7 @@ export interface WaitingOrder {
   readonly waitedMs: number;
 }
 
-/** The orders that have had enough time to go on. If too few went on, that is a minute. */
+/** The orders that have had enough time to advance. That time is one minute if too few orders have advanced to measure it. */
 export interface DueOrders {
   /** How many of the newest ones were checked, and how many of those are still at the step. */
   readonly of: number;
@@ -98,7 +101,10 @@ export async function readProgress(
   return { firstWaiting: [], ...row, blamedKey: row?.blamedKey ?? undefined };
 }
 
-/** The oldest one that is read stands for all before it, so that a longer run keeps its beginning. */
+/**
+ * Read a step's `quietGaps`. With more than `GAPS_MAX` quiet orders, the first entry is backdated to the step's first arrival,
+ * so that a longer run keeps its start time.
+ */
 export async function readQuietGaps(
   sql: Sql,
   {
@@ -134,7 +140,7 @@ export async function readWaits(
   };
 }
 
-/** The arrivals that have had enough time to go on. */
+/** The ranges of arrival times whose orders have had enough time to advance. */
 export function rangesOf({ usual }: StepSummary, nowMs: number): readonly TimeRange[] {
   return usual ? dueRangesOf(usual, nowMs) : [[nowMs - HISTORY_MS, nowMs - WAIT_MIN_MS]];
 }
