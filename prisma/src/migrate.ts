@@ -180,7 +180,7 @@ async function applyAll(
   return applied;
 }
 
-/** The view of a newer release is left as it is, like its tables. */
+/** Update the view `instance_report`, unless a newer release has migrated the database. */
 async function updateReportView(
   client: pg.PoolClient,
   files: readonly MigrationFile[],

@@ -158,7 +158,7 @@ function placeOf({ columns }: StoredRow): string {
 
 function isOthers(row: StoredRow, customer: Customer, owners: Owners): boolean {
   if (row.table === "erasure") return false;
-  // A note is also the data of each customer whom it names, whoever has the order.
+  // A note is personal data of every customer that it mentions, even if the order belongs to another customer.
   if (row.table === "instance_note" && hasMarker(row.text, customer)) return false;
   const owner = owners.get(
     row.table === "inbox" ? String(row.columns.scope).replace(/^[^/]*\//, "") : placeOf(row),

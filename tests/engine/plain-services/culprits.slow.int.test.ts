@@ -1,4 +1,4 @@
-// Judges whom the diagnosis, the incidents and the list of quiet orders name, by shops that know which service is broken.
+// Checks which receiver the diagnosis, incidents and list of quiet orders blame, in generated shops whose broken service is known.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { comparisonSentences } from "../../../packages/core/src/operations/diagnosis/comparison-text.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";

@@ -239,7 +239,7 @@ describe.skipIf(hasNoRabbit)(
       await declare("halted");
       const { says, stateOf } = await watch(brokerOf(), from, [{ name: "halted" }]);
       await says("halted", "has no consumer");
-      // As when its node shuts down.
+      // Stop the queue, as a shutdown of its node would.
       const queue = 'rabbit_misc:r(<<"/">>, queue, <<"halted">>)';
       await rabbit.control(
         "eval",

@@ -50,7 +50,7 @@ export interface Topology {
   readonly namesAgree: boolean;
   /** The queue of the broken service. */
   readonly broken: string | undefined;
-  /** The orders that it has held up, oldest first. */
+  /** The orders that the broken service has blocked, oldest first. */
   readonly held: readonly string[];
   readonly cancelled: readonly string[];
   readonly events: readonly TopologyEvent[];
@@ -65,7 +65,7 @@ export interface Topology {
   }[];
 }
 
-/** The seeds take the faults in turn, and for each round the next way in which the mailer stops. */
+/** Consecutive seeds cycle through `FAULTS`. Each full cycle uses the next value of `MAILER_STOPS`. */
 export function topology(seed: number): Topology {
   const random = seeded(seed + 1);
   const fault = FAULTS[seed % FAULTS.length] ?? "none";
@@ -75,7 +75,7 @@ export function topology(seed: number): Topology {
   const mailerStops = drawn === "together" && !isVisible ? "before" : drawn;
   const [namesAgree, getsOwnEvents, hasApi] = [random() < 0.4, random() < 0.7, random() < 0.7];
   const abandonedShare = random() < 0.5 ? 0.25 : 0;
-  // Lost orders cannot be told from abandoned ones once later orders go on.
+  // Lost orders cannot be distinguished from abandoned ones once later orders advance.
   const first = fault === "dropped" && abandonedShare > 0 ? 1 : 0;
   const service = CHAIN[first + Math.floor(random() * (CHAIN.length - first))]?.name;
   const broken = fault === "none" ? undefined : service;

@@ -39,7 +39,7 @@ export interface Run extends Reports {
    * the code of every version.
    */
   readonly healthyTicks: readonly number[];
-  /** Go on by undoing the completed orders. That adds to `requests` and `log`, so judge the run first. */
+  /** Continue the simulation by undoing the completed orders. This appends to `requests` and `log`, so check the run first. */
   undoCompleted(): Promise<Undos>;
 }
 

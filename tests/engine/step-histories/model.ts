@@ -233,7 +233,7 @@ function operatorMoves(world: World, rules: Rules): readonly Move[] {
   return [["restart", { ...restarted, calls: [...calls, callOf(world, KEY, {})] }]];
 }
 
-/** The operator refunds by hand, and records that. The engine refuses while it follows an accepted key. */
+/** The operator refunds by hand, and records that. The engine refuses the record while an accepted call is still pending. */
 function recordMoves(world: World): readonly Move[] {
   const isFollowing = world.requests.some(({ isAccepted }) => isAccepted);
   const isSettled = world.letter?.resolution === "compensated";

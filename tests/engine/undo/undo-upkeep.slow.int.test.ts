@@ -1,4 +1,4 @@
-// What only PostgreSQL does with an undo: transactions, retention, the deploy check and the counts.
+// The parts of an undo that only the PostgreSQL stores have: transactions, retention, the deploy check and the counters.
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { DAY_MS } from "../../../packages/core/src/kernel/time-units.ts";

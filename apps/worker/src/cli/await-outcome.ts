@@ -108,7 +108,7 @@ export async function checkCompensation(
 /** @throws {CommandFailedError} for the first compensation of a finished job that does not succeed in time */
 export async function awaitJobItems(wait: Wait, job: ReplayJobView): Promise<void> {
   const { id, kind, dryRun, outcomes, createdAt } = job;
-  // An undo job has itself waited for the compensations, and counted those that failed.
+  // A bulk undo job already waits for the compensations and counts their failures, so the CLI need not wait again.
   const isAwaited = AWAITED_ACTIONS.includes(kind) && kind !== "undo";
   if (dryRun || !(isAwaited || outcomes.requested)) return;
   let items = await wait.client.listItems(id, true, ITEMS_PAGE);

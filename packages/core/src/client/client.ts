@@ -229,7 +229,7 @@ export interface Client {
    * or undoing a saga that has failed or was cancelled, runs nothing twice.
    *
    * @throws {EventRefusedError} if a worker finds within `waitMs` that the saga does not exist or is a child, that its pivot has
-   *   begun, that a step has no compensation and does not declare that, that `undoWithinMs` has passed, or that its code is gone
+   *   begun, that a step declares neither a compensation nor that it needs none, that `undoWithinMs` has passed, or that its code is gone
    * @throws {UnknownMachineError} if no worker has registered the machine
    */
   undo(machine: MachineRef, subject: string, options?: CancelOptions): Promise<SendResult>;

@@ -69,7 +69,7 @@ async function hasBegun(
 /**
  * Whether a compensation has succeeded already, or has nothing left to undo.
  *
- * @param undone - the step whose compensation it is, which identifies an entry without a key, such as that of a wait
+ * @param undone - the step to compensate; it identifies a ledger entry that has no key, such as a wait's
  */
 async function isUnneeded(
   { lanes }: CallRunDependencies,

@@ -212,7 +212,7 @@ async function outcomeOfCall(
     step.kind === "forEach"
       ? await outcomeOfItem(store, step, effect, stored?.status)
       : await outcomeOfStep(lanes, runtime, step, instance, effect);
-  // The saga still holds the step's result, but the success may have followed the undo by hand.
+  // The saga still has the step's result, but this success may have happened after the operator undid the step by hand.
   if (outcome === undefined && entry?.recorded)
     return { call: await asFirstAttempt(lanes, effect), ...judgeLateSuccess(entry) };
   return outcome && wasUndoneByHand(entry) ? { ...outcome, ...judgeLateSuccess(entry) } : outcome;

@@ -50,7 +50,7 @@ export function endsCancelled(machine: CompiledMachine, step: StepResult): boole
  * Why it is too late to cancel or undo a saga: it has passed its pivot, or has completed with an irreversible step.
  * Undefined if it is not.
  *
- * @param isUndo - whether `client.undo` or an operator asks, for whom a step with `compensate: false` may remain
+ * @param isUndo - whether this is an undo, which a step with `compensate: false` does not block
  */
 export function whyTooLate(
   saga: SagaModel,
@@ -120,12 +120,12 @@ export function stepCancelling(
   const saga = sagaOfMachine(machine);
   const request = isRequest ? cancellationOf(snapshot, event) : event;
   if (saga === undefined || request === undefined) return undefined;
-  // `decideUndo` has judged an undo by the ledger, which also knows what an operator has undone by hand.
+  // Only a cancellation is checked here. `decideUndo` has checked an undo against the ledger, which includes undos by hand.
   if (event.type === CANCEL_EVENT && whyTooLate(saga, snapshot, isUndo) !== undefined)
     return undefined;
   const beginsUndo = isUndo && (snapshot as JsonObject).value === SAGA_STATES.completed;
   const wasCompleted = beginsUndo || isUndoneAfterCompletion(snapshot);
-  // The events that a completed saga has left unused are dead letters already.
+  // Drop the deferred events, because they became dead letters when the saga completed.
   const kept = beginsUndo ? withDeferred({ snapshot }, []).snapshot : snapshot;
   const from =
     beginsUndo || event.scope === "undo" ? { ...(kept as JsonObject), status: "active" } : kept;
@@ -162,7 +162,7 @@ function isUndoEvent({ type, scope }: MachineEvent): boolean {
   return type === UNDO_EVENT || scope === "root-undo";
 }
 
-/** The saga has already published `completed`, so the consumers of `failed` must not get a second ending. */
+/** Publish `undone` instead of `failed`. The saga has already published `completed`, and consumers must not see it end twice. */
 function withUndoneEnding({ id }: CompiledMachine, step: StepResult): StepResult {
   const publications = step.publications.map((one) =>
     one.type === transitionEventType(id, SAGA_STATES.failed)

@@ -19,7 +19,10 @@ export interface PlanningData extends Omit<LoadedWork, "isLeftOut"> {
   pastLetters(key: InstanceKey): readonly PastLetter[] | undefined;
   /** For such a saga: it and its ancestors, as they were before those reads. */
   line(key: InstanceKey): readonly ReadMember[] | undefined;
-  /** Loaded only for an instance that has received an undo. `verify` gives `accepted`, because it sends no other. */
+  /**
+   * The facts for `decideUndo`, loaded only for an instance that has received an undo. `accepted` skips that decision; `verify`
+   * passes it, because it sends only undos that are allowed.
+   */
   undo(key: InstanceKey): UndoFacts | "accepted" | undefined;
 }
 

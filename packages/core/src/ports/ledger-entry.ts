@@ -41,11 +41,11 @@ export type HandRecord = {
   readonly reason: string;
   /** Set if a compensation had been requested before the record. */
   readonly followsCompensation?: true;
-  /** Set if the service had reported the step's success. After a restart, nothing else shows that for a request. */
+  /** Set if the service had reported the step's success. For a request step, this is the only evidence of that after a restart. */
   readonly hasSucceeded?: true;
 };
 
-/** The {@link HandRecord}s of a saga, by `recordNameOf` their entries. */
+/** The {@link HandRecord}s of a saga, keyed by the result of `recordNameOf` for each entry. */
 export type HandRecords = Readonly<Record<string, HandRecord>>;
 
 /** A child saga, with its current ledger. */

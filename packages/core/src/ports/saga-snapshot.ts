@@ -185,7 +185,7 @@ export function skipAnswersOf(snapshot: unknown): SkipAnswers | undefined {
   return (snapshot as { readonly answers?: SkipAnswers } | null | undefined)?.answers;
 }
 
-/** By the name of a wait with a compensation: the revision at which it took its event, unless that was in the saga's first run. */
+/** The revision at which each wait with a compensation took its event, by step name. Omitted for a saga's first run. */
 export function waitRevisionsOf(
   snapshot: JsonValue | undefined,
 ): Readonly<Record<string, number>> | undefined {

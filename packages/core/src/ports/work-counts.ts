@@ -102,7 +102,7 @@ function addUndo(
 ): void {
   if (isUndoneAfterCompletion(previousSnapshot)) return;
   counts.undone += 1;
-  // A saga completes and begins its undo in one step if it has overruled the cancellation.
+  // If the saga's last step succeeded despite a pending undo, one transition both completes the saga and begins the undo.
   if (history?.entered.includes(SAGA_STATES.completed)) counts.completed += 1;
 }
 

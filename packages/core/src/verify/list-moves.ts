@@ -91,7 +91,7 @@ export function listMoves(
   return isReduced ? moves.filter((move) => !abandonsSecondStep(model, world, move)) : moves;
 }
 
-/** Whether a completed saga would take an undo. While it runs, an undo is a cancellation. */
+/** Whether the saga has completed and would accept an undo. For a running saga, the cancellation move covers an undo. */
 function canUndo({ saga }: Model, instance: InstanceRecord): boolean {
   if (saga === undefined || instance.phase !== "completed") return false;
   const ledger = ledgerOf(saga, instance, { calls: [], letters: [] });

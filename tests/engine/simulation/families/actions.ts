@@ -68,8 +68,8 @@ export function listActions({ providers }: World, root: Report): readonly Action
 }
 
 /**
- * Undoing by hand what a row has done, and recording that. The rules require a completed saga to have every effect, so this
- * is listed only for families that have turned back.
+ * Actions that undo a step's effect by hand and record that. They are listed only for families that are compensating or whose
+ * compensation has failed, because the rules require a completed saga to keep every effect.
  */
 export function listRecords({ providers }: World, root: Report): readonly Action[] {
   if (providers.isBusyWith(root.order) || root.order.saga.isXState) return [];

@@ -8,7 +8,7 @@ export type Period = "current" | "previous";
 
 type ListFilter = RouterInputs["instances"]["list"]["filter"];
 
-/** What narrows a report's instances down to those of one count. */
+/** The list filters that select the instances behind one count in a report. */
 export type CountFilter = Pick<ListFilter, "outcome" | "reached" | "stoppedAt" | "reason">;
 
 /** A report, with the machine and version that it is about. */

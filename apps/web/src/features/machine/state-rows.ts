@@ -8,7 +8,7 @@ export type Machine = NonNullable<RouterOutputs["machines"]["get"]>;
 
 export interface StateRow {
   readonly path: string;
-  /** The step or state under which the report has figures for this row, if any. */
+  /** The step or state name under which the report lists this row's figures, if any. */
   readonly name: string | undefined;
   /** Replaces the path in a saga's table of steps. */
   readonly label?: string | undefined;

@@ -61,7 +61,7 @@ const COLUMNS = {
   shown_status: ({ shownStatus }) => shownStatus,
 } as const satisfies Record<string, (row: ExportedRow) => CsvValue>;
 
-/** These follow the columns of the searchable fields, for the same reason. */
+/** These come after the columns of the searchable fields, so that the columns of earlier releases keep their positions. */
 const OUTCOME_COLUMNS = {
   outcome: ({ outcome }) => outcome,
   failed_step: ({ failedStep }) => failedStep ?? undefined,

@@ -131,7 +131,7 @@ export function inEffectText({ inEffect = [], inEffectCount = 0 }: Diagnosis): s
   return `${table}${more > 0 ? `\nand ${more} more; 'sagascope instances show --json' prints all` : ""}${recordText(inEffect)}\n\n`;
 }
 
-/** One command, for the first step that can be recorded, preferably one whose effect is not meant to stay. */
+/** A sample `instances record` command for the first recordable step, preferring one whose effect is not meant to remain. */
 function recordText(inEffect: Diagnosis["inEffect"]): string {
   const recordable = inEffect.filter(({ record }) => record !== undefined);
   const effect = recordable.find(({ mayRemain }) => !mayRemain) ?? recordable[0];

@@ -29,7 +29,7 @@ export interface StepRecords {
   readonly letters: readonly PastLetter[];
   /** The answers of the whole instance's skipped compensations. */
   readonly answers: ReadonlyMap<string, RecordedAnswer>;
-  /** The keys of the whole instance that were recorded as undone by hand. */
+  /** The idempotency keys, across all of the instance's steps, that an operator has recorded as undone by hand. */
   readonly recordedKeys: readonly string[];
 }
 

@@ -6,7 +6,10 @@ import type { PastCall } from "../../ports/records.ts";
 import { waitRevisionsOf } from "../../ports/saga-snapshot.ts";
 import type { Evidence } from "./evidence.ts";
 
-/** The name under which an entry's record is stored. A wait has no key, and may take another event after a restart or rewind. */
+/**
+ * The name under which an entry's `HandRecord` is stored: the entry's idempotency key. A wait has no key, and may take another
+ * event after a restart or rewind, so its name is the step and the revision at which it took the event.
+ */
 export function recordNameOf(
   snapshot: unknown,
   { step, key }: Pick<LedgerEntry, "step" | "key">,
@@ -16,10 +19,10 @@ export function recordNameOf(
 }
 
 /**
- * A key's evidence with its record. Recording also resolves the key's dead letter, so any other state of that dead letter is
- * later than the record, and outranks it.
+ * Apply an operator's `HandRecord` to the evidence about a key. Recording also resolves the key's dead letter as `undone`, so a
+ * dead letter in any other state has changed since, and takes precedence.
  *
- * @param calls - of the whole saga
+ * @param calls - all calls of the saga, not only those with this key
  */
 export function withRecord(
   evidence: Evidence,
@@ -35,7 +38,8 @@ export function withRecord(
   return {
     ...evidence,
     answer: answer && { answer, revision: 0, declared: "resolved" },
-    // The saga's own compensation has since been passed over without a request.
+    // A compensation after the record was skipped without calling the service, so it is no evidence unless an operator replayed
+    // it.
     compensation: followsCompensation || isReplayed ? compensation : undefined,
     isConfirmed: evidence.isConfirmed || hasSucceeded === true,
     isReused: false,

@@ -41,7 +41,7 @@ export function markContradiction(
   entry: LedgerEntry,
 ): LedgerEntry {
   const snapshot = stored as JsonValue;
-  // A record stops nothing in a completed saga that has no parent.
+  // A completed saga without a parent has no further step to block, so an undo by hand is no contradiction there.
   const isRecorded = entry.recorded && (status === "active" || parentOf(snapshot) !== undefined);
   const isReported = !entry.recorded && entry.deadLetterId && reliesOnOperator(runOf(snapshot));
   if (!isRecorded && !isReported) return entry;

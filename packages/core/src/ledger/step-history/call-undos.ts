@@ -10,7 +10,7 @@ import type { StoredStep, StoredUndos } from "./stored-step.ts";
 export function callUndosOf(stored: StoredStep): StoredUndos {
   const { records, instance, entry, key, kept } = stored;
   const calls = records.calls.filter(({ idempotencyKey }) => idempotencyKey === key);
-  // The saga's compensation of a recorded entry ends without a request.
+  // The saga skips the compensation of an entry that was undone by hand, without calling the service.
   const isUnsent = entry.recorded !== undefined && entry.compensation === undefined;
   const undoings = records.calls.filter(
     ({ stepIdempotencyKey, startedAtMs }) =>

@@ -20,7 +20,7 @@ export function contradictionActions(
     .findLast((instance) => isHeldBack(instance?.reading));
   const entry = held?.ledger && findContradicted(held.ledger)?.entry;
   if (held === undefined || entry === undefined) return undefined;
-  // A record is final, so no answer lets the saga go on.
+  // An undo by hand is final, so answering the dead letter cannot let the saga continue.
   const letterId = entry.recorded ? undefined : entry.deadLetterId;
   const isStopped = isAt(at)(held) && ["stopped", "dead-letter"].includes(problem.kind);
   if (!isStopped && (letterId === undefined || problem.letterId !== letterId)) return undefined;

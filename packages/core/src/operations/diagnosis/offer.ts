@@ -45,7 +45,7 @@ export function offer(
 /** An effect with the action that records it as undone by hand, if that is allowed. */
 export function withRecordAction(facts: SubjectFacts, effect: RemainingEffect): RemainingEffect {
   const { step, key: entry = step, standing } = effect;
-  // The checks need the saga's own records, which are not read for a child that has nothing open.
+  // Offer nothing for an effect in doubt if its saga's records were not loaded, as for a child saga without open work.
   if (!facts.instances.find(isAt(effect))?.reading && standing === "in-doubt") return effect;
   const action = onInstance("record", effect, { kind: "record", entry, answer: "undone" });
   const [record] = offer(facts, [action]);

@@ -127,7 +127,7 @@ function ownFindings(
     return mayRepeat
       ? [finding(name, "warning", `${fact}, and runs again`)]
       : [finding(name, "refusal", `${fact}: if it is safe to run twice, allow it to repeat`)];
-  // The new run would repeat the key, whose compensation never runs.
+  // The new run would reuse the key, and a key that was recorded as undone by hand is never compensated.
   if (entry.recorded && !entry.isMissed && entry.answer === "kept")
     return [finding(name, "refusal", `${fact} after it was undone by hand: ${START_ANOTHER}`)];
   if (entry.answer === "kept" && entry.isMissed)

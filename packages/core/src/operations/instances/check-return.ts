@@ -67,7 +67,10 @@ export function rewindFindings(
   ];
 }
 
-/** A return to a request's compensation sends its command again, which no worker can then withhold. */
+/**
+ * Refuse a return to the compensation of a request that was undone by hand. That would send the compensating command again, and
+ * no worker could intercept it.
+ */
 function resentUndoFindings(
   saga: SagaModel,
   risks: ReturnType<typeof returnRisksOf>,

@@ -73,7 +73,7 @@ export function planRecord(
     { kind: "entries-recorded", machineId, subject, undoneByHand },
   ];
   const commit = active
-    ? settleOnly(active.instance, settlements, revisionThatRelies(active, command.id))
+    ? settleOnly(active.instance, settlements, revisionForRecord(active, command.id))
     : settleOnly(instance, settlements);
   const done = { ...report, outcome: "processed" as const, resolves: answered.resolves };
   const detail = { step: entry.step, entry: entry.key ?? entry.step, answer: action.answer };
@@ -82,7 +82,7 @@ export function planRecord(
 
 type ActiveSaga = Member & { readonly instance: InstanceRecord };
 
-/** The saga that goes on from an instance's steps: the instance itself, or the nearest ancestor of a completed child. */
+/** The active saga that depends on an instance's steps: the instance itself or, for a completed child, its nearest active ancestor. */
 function activeSagaOf(facts: RepairFacts, instance: InstanceRecord): ActiveSaga | undefined {
   const member = facts.member(instance);
   if (instance.status === "active")
@@ -104,10 +104,10 @@ function stopFindings({ instance, chart }: ActiveSaga, own: InstanceRecord): rea
 }
 
 /**
- * A revision that changes only an active saga's run, which from then on reads its ledger before each call. It also makes a
- * transition that was planned without the record conflict.
+ * A new revision of an active saga that only sets `reliesOnOperator`, so that the saga reads its ledger before each call. It
+ * also causes a revision conflict for any transition that was planned before the record.
  */
-function revisionThatRelies({ instance }: ActiveSaga, commandId: string): Partial<StepCommit> {
+function revisionForRecord({ instance }: ActiveSaga, commandId: string): Partial<StepCommit> {
   const { revision: expectedRevision, chartId, status, phase, states, correlationId } = instance;
   const revision = expectedRevision + 1;
   const stored = runOf(instance.snapshot);
@@ -122,7 +122,7 @@ function revisionThatRelies({ instance }: ActiveSaga, commandId: string): Partia
   };
 }
 
-/** Give the entry's dead letter the same answer, because the ledger ranks a dead letter above a record. */
+/** Resolve the entry's dead letter as `undone` too, because the dead letter's state takes precedence over a `HandRecord`. */
 function answerLetters(
   read: SagaLedger,
   { deadLetterId }: LedgerEntry,

@@ -58,7 +58,10 @@ export function planEvent(
   return planCheckedEvent(situation, event, [...runningFindings(situation), ...findings]);
 }
 
-/** Like {@link planEvent}, for an event that does not need an active instance. The findings are all of its checks. */
+/**
+ * Like {@link planEvent}, for an event that does not need an active instance. The caller passes the results of all checks as
+ * findings.
+ */
 export function planCheckedEvent(
   situation: ActionContext,
   event: MachineEvent,

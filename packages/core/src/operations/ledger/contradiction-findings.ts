@@ -11,8 +11,9 @@ export function isHeldBack(read: SagaLedger | undefined): boolean {
 }
 
 /**
- * For a call that was not made because of a contradiction: whether that `stands`, stands because the step is `recorded`, stands in a saga that is `cancelled`, or has
- * been `lifted`. Undefined for any other call.
+ * Why a call was withheld because an earlier step is contradicted. `stands`: the contradiction still applies. `recorded`: the
+ * earlier step was undone by hand. `cancelled`: it still applies, but the saga is cancelled. `lifted`: it no longer applies.
+ * Undefined for any other call.
  */
 export function holdOf(
   read: SagaLedger | undefined,

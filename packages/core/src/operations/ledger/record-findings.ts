@@ -1,4 +1,4 @@
-// Which ledger entry an operator may record as undone by hand. The dry run and the diagnosis both ask here.
+// Decides which ledger entries an operator may record as undone by hand. Used by the dry run and the diagnosis.
 
 import { LATE_COMPENSATION } from "../../dead-letters/saga-errors.ts";
 import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
@@ -26,7 +26,7 @@ export function entriesNamed(ledger: readonly LedgerEntry[], name: string): read
   if (withKey.length > 0) return withKey;
   const ofStep = ledger.filter((entry) => entry.step === name || entryLabel(entry) === name);
   const inEffect = ofStep.filter(remainsInEffect);
-  // The event that a wait took has no other name than its step's.
+  // The event that a wait took has no key, so the step's name must refer to it even if the step has other entries.
   const keyless = ofStep.filter(({ key }) => key === undefined);
   if (keyless.length > 0) return keyless;
   return inEffect.length > 0 ? inEffect : ofStep.slice(-1);
@@ -70,7 +70,7 @@ function whyNotRecordable(read: SagaLedger, entry: LedgerEntry): string | undefi
     return `its service has confirmed the compensation of ${step}: resolve its dead letter instead`;
   const progress = progressOf(findStep(saga, entry.step) ?? { name: entry.step }, instance);
   const isCurrent = !entry.isSuperseded;
-  // A resume passes over a recorded item, whereas it would send a whole step's compensating command again.
+  // A resume skips a recorded `forEach` item. For a whole step it would send the compensating command again, so refuse that.
   if (isCurrent && item === undefined && progress.compensationFailure)
     if (hasFailedToCompensate(instance))
       return `the saga has stopped at the compensation of ${step}: skip that compensation with the answer 'undone' instead`;

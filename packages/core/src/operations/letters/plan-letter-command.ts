@@ -161,7 +161,7 @@ async function planReplay(
 interface ReplayDependencies
   extends Pick<Planning, "env" | "keys" | "routes" | "project" | "prepareCharts"> {
   readonly lanes: Omit<Planning["lanes"], "findKeyCalls">;
-  /** Only the replay of an undo needs them. */
+  /** Needed only to replay an undo event. */
   readonly facts?: Planning["facts"];
 }
 

@@ -18,7 +18,7 @@ import type { PlanEnvironment } from "../plan-environment.ts";
 
 /** Whether the plan of a saga's next transition needs its ledger. */
 export function mayBeContradicted({ phase, snapshot }: InstanceRecord): boolean {
-  // A completed saga can still be undone, and its run does not show what has been recorded since it completed.
+  // A completed saga can still be undone. Undos by hand since its completion appear only in its ledger, not in its run.
   if (phase === "completed") return stepCallsOf(snapshot) !== undefined;
   return (phase === "running" || phase === "compensating") && reliesOnOperator(runOf(snapshot));
 }

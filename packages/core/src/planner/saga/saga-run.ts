@@ -49,7 +49,7 @@ export function runOfStep(
   return { ...(isCancellation && { cancellationId: cause.id }), ...stored, revision };
 }
 
-/** A run that reads its ledger before each call, from `revision` on. A saga that has no valid run begins one. */
+/** Set `reliesOnOperator`, so that the saga reads its ledger before each call. Without a `run`, a new one begins at `revision`. */
 export function relyingRun(run: SagaRun | undefined, revision: number): SagaRun {
   return { number: revision, ...run, revision, reliesOnOperator: true };
 }

@@ -9,14 +9,14 @@ import { type DeliveryWork, laneOfDelivery } from "../work/delivery-work.ts";
 import { decideUndo, NOT_A_SAGA, UNDO_NEEDS_UPGRADE } from "./decide-undo.ts";
 
 /** How long an undo waits for a worker of a newer deploy, which may have the code that this one lacks. */
-const DEPLOY_MS = 5 * MINUTE_MS;
+const DEPLOY_WAIT_MS = 5 * MINUTE_MS;
 
 /** Whether a delivery is the event of `client.undo`. */
 export function isUndoRequest(type: string | undefined, topic: string): boolean {
   return type === UNDO_EVENT && machineOfTopic(topic) !== undefined;
 }
 
-/** For an instance that this worker cannot run: whether it has ended, and no other worker is likely to have its code. */
+/** For an instance whose code this worker lacks: whether the instance has ended, and no other worker is likely to have the code. */
 export function lacksCodeForGood(
   { machines }: PlanEnvironment,
   { instance, delivery }: DeliveryWork,
@@ -24,10 +24,13 @@ export function lacksCodeForGood(
   if (instance === undefined || instance.status === "active") return false;
   const current = machines.current(delivery.sink);
   const isOlder = current.kind === "found" && instance.chartId < current.runtime.chartId;
-  return isOlder || (delivery.waitedMs ?? DEPLOY_MS) >= DEPLOY_MS;
+  return isOlder || (delivery.waitedMs ?? DEPLOY_WAIT_MS) >= DEPLOY_WAIT_MS;
 }
 
-/** The plan of an undo that is refused or not needed. Undefined if its saga takes it, and for any other event. */
+/**
+ * Plan an undo event that is refused, not needed, or held until the ledger is read. Undefined if the undo proceeds, and for any
+ * other event.
+ */
 export function planUntakenUndo(handling: Handling): Plan | undefined {
   const { env, work, settlements, envelope, runtime } = handling;
   if (!isUndoRequest(envelope?.type, work.delivery.topic)) return undefined;
@@ -39,7 +42,7 @@ export function planUntakenUndo(handling: Handling): Plan | undefined {
   if (work.instance === undefined) return undefined;
   if (work.undo === undefined)
     return { outcome: "held", why: "its ledger has not been read", needsFullRead: true };
-  // The time in the queue does not count against the sender.
+  // Check the undo window as of when the undo was sent, not when this worker received it.
   const finishedMsAgo = work.undo.finishedMsAgo - (work.delivery.waitedMs ?? 0);
   const decision = decideUndo({ ...work.undo, finishedMsAgo });
   switch (decision.kind) {

@@ -57,7 +57,7 @@ export interface DeliveryWork {
   readonly isReplay?: boolean;
   /** See `PlanningData.ledger`. */
   readonly ledger?: readonly LedgerEntry[] | undefined;
-  /** See `PlanningData.undo`. The history preview passes `accepted`, because it repeats only an undo that was. */
+  /** See `PlanningData.undo`. The history preview passes `accepted`, because it replays only undos that were accepted. */
   readonly undo?: UndoFacts | "accepted" | undefined;
   /** See `PlanningData.isUndoneAbove`. */
   readonly isUndoneAbove?: boolean | undefined;

@@ -40,7 +40,7 @@ const SHOP: ProcessView = {
   letters: [],
 };
 
-/** A stall's `named` are its culprit or its candidates. */
+/** `stall.named` lists the stall's culprit or its candidates. */
 function draw(view: ProcessView, stall?: { after: string; next: string; named?: object[] }) {
   const usually = stall && { verdict: "quiet", after: kind(stall.after), next: [kind(stall.next)] };
   const quiet = {

@@ -8,7 +8,7 @@ import { useMutation } from "@/trpc/use-mutation.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import type { Instance } from "../instance.ts";
 
-/** The notes of a saga's view of steps, which has no timeline. */
+/** Shows an instance's notes on a saga's step view, which has no timeline to show them in. */
 export function NotesCard({ instance }: { readonly instance: Instance }) {
   const mayAdd = useHasPermission("resolve");
   if (instance.notes.length === 0 && !mayAdd) return null;

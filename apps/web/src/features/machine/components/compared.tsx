@@ -4,7 +4,7 @@ import { formatCount } from "@/lib/format-number.ts";
 import { Link } from "@/ui/link.tsx";
 import { type CountFilter, hrefOfCount, type Period, type ReportScope } from "../report.ts";
 
-/** A figure, and in brackets that of the previous period. */
+/** A figure for the chosen period, followed by the previous period's in brackets. */
 function Compared(props: { readonly render: (period: Period) => ReactNode }) {
   return (
     <span className="whitespace-nowrap">

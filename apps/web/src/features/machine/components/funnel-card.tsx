@@ -9,7 +9,7 @@ import { CountCells, CountHeads } from "./count-cells.tsx";
 
 const REPORT_COLUMNS = 5;
 
-/** For each step or state: the report's figures for the period, and what is there now. */
+/** For each step or state: the report's figures for the period, and the current numbers of instances and dead letters. */
 export function FunnelCard(props: {
   readonly noun: "State" | "Step";
   readonly machine: Machine;

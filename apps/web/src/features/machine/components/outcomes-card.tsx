@@ -24,7 +24,7 @@ const DURATIONS = [
   ["p95 in the queue", "queued", "p95Ms", "From the accepted start until a worker ran it."],
 ] as const;
 
-/** How many instances started in the period, what became of them and how long they took, with a plot by their start. */
+/** The number, outcomes and durations of the instances that started in the period, with a plot by start time. */
 export function OutcomesCard(props: { readonly scope: ReportScope; readonly isSaga: boolean }) {
   const { scope } = props;
   const { periods, started, outcomes, plot, durations } = scope.report;
@@ -95,7 +95,7 @@ function Figure(props: {
   );
 }
 
-/** What has been deleted, so that a smaller figure is not mistaken for less traffic. */
+/** Says how many instances and histories have been deleted, so that lower counts are not mistaken for less traffic. */
 function Gaps({ report, isSaga }: { readonly report: Report; readonly isSaga: boolean }) {
   const { deleted, deletionsSince, withoutHistory } = report;
   const inPeriods = ({ current, previous }: Report["deleted"]): string =>

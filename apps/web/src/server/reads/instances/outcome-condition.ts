@@ -24,7 +24,7 @@ export async function readOutcomeConditions(
   const traits = await readOutcomeTraits(fromPrisma(prisma));
   return [
     ...ofOutcome,
-    // These two spare most rows the subquery. The names of steps belong to one machine.
+    // These two cheap conditions let most rows skip the subquery. The machine is needed because step names are not unique.
     ...(machine ? [Prisma.sql`i.machine_id = ${machine}`] : []),
     ...(stoppedAt ? [Prisma.sql`i.phase <> 'completed'`] : []),
     Prisma.sql`(

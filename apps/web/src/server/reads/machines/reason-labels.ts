@@ -2,7 +2,7 @@ import { CAUSE_TITLE, failurePattern } from "@sagascope/core/internal";
 import { Prisma, type PrismaClient } from "@sagascope/database";
 import { readRedaction } from "../redacted.ts";
 
-/** The reasons that come without an error. Any other is a chart's event, which is shown as it is. */
+/** Labels for the reasons that have no error text. Any other such reason is a chart's event name, which is shown unchanged. */
 const LABELS = new Map([
   ["error", "Failed"],
   ["timeout", "Timed out"],
@@ -17,7 +17,10 @@ const LABELS = new Map([
   ["unknown", "Unknown"],
 ]);
 
-/** The tallies hold only an error's fingerprint, so its words come from one instance that has it now, masked and without its ids. */
+/**
+ * Find a label for each reason. The tallies store only an error's fingerprint, so its text is read from one instance that has
+ * that error, masked and with ids removed.
+ */
 export async function readReasonLabels(
   prisma: PrismaClient,
   machineId: string,

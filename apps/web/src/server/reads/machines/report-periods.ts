@@ -7,7 +7,10 @@ const SPAN_MAX_MS = 366 * 24 * HOUR_MS;
 const BUCKETS_MAX = 60;
 const BUCKET_HOURS = [1, 4, 12, 24, 168];
 
-/** A preset that ends with the current hour, or an exact range. An exact range with one end is as long as the preset, or ends now. */
+/**
+ * A preset that ends with the current hour, or an exact range. Without `from`, the range is as long as the preset. Without
+ * `before`, it ends now.
+ */
 export const reportRangeSchema = z.object({
   range: z.enum(Object.keys(REPORT_RANGES) as ReportRange[]).default("7d"),
   from: instantSchema.optional(),
@@ -23,7 +26,10 @@ export interface Periods {
   readonly bucketMs: number;
 }
 
-/** Instances are tallied by the hour, so a range is widened to whole hours. It has at least one hour, and at most its last 366 days. */
+/**
+ * Instances are tallied by the hour, so a range is widened to whole hours. It covers at least one hour, and a longer range than
+ * 366 days is cut at its start.
+ */
 export function periodsOf(chosen: z.infer<typeof reportRangeSchema>, now: Date): Periods {
   const endMs = chosen.before ? Date.parse(chosen.before) : now.getTime() + 1;
   const latestMs = now.getTime() + SPAN_MAX_MS;

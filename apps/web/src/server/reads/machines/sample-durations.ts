@@ -19,7 +19,7 @@ import {
 
 const SAMPLE_MAX = 400;
 const TRANSITIONS_MAX = 50;
-/** Its multiples spread evenly over an hour, so that a batch at the top of each hour is not overrepresented. */
+/** Varies the sampled moment from hour to hour, so that a batch that starts at the top of each hour is not overrepresented. */
 const GOLDEN_RATIO = 0.618_033_988_75;
 
 const getStepTraits = createChartCache((chart) => ({ steps: stepTraitsOf(chart) }), {
@@ -43,7 +43,7 @@ interface Sampled {
   readonly startedAt: Date;
 }
 
-/** Measure a sample in which each hour has its share of the instances. */
+/** Measure the durations of a sample of instances, drawn from each hour in proportion to how many started in it. */
 export async function sampleDurations(
   prisma: PrismaClient,
   chartIds: readonly number[],
@@ -69,7 +69,7 @@ export async function sampleDurations(
   };
 }
 
-/** From each chart and hour, takes the instances that started nearest to some moment of that hour. */
+/** For each chart and hour, take the instances that started closest to one moment in that hour, which `GOLDEN_RATIO` chooses. */
 async function drawSample(prisma: PrismaClient, hours: OutcomeCounts["hours"]): Promise<Sampled[]> {
   const share = Math.min(1, SAMPLE_MAX / hours.reduce((sum, { count }) => sum + count, 0));
   const quotas = new Map<string, { chart_id: number; hour: Date; at: Date; size: number }>();

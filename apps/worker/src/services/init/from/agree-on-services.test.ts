@@ -90,7 +90,7 @@ it.each([
     const { project, text } = await agree(answer, ordersOf(steps, steps), {
       consumers: [
         queue("payments-queue", "order-exchange", "paymentExchange"),
-        // The first reads only its namesake, and either of the others could be the service's.
+        // The first queue reads only the exchange of the same name, and either of the other two could belong to the service.
         queue("order-queue", "order-exchange"),
         ...["stock-queue", "stock.q"].map((name) => queue(name, "paymentExchange")),
       ],

@@ -88,7 +88,10 @@ const CHARTS_TO_DESCRIBE =
   "SELECT id, chart FROM sagascope.machine_version WHERE traits IS NULL OR $1";
 const STORE_TRAITS = "UPDATE sagascope.machine_version SET traits = $2::jsonb WHERE id = $1";
 
-/** Store each chart's own part of {@link readOutcomeTraits}, for the view `instance_report`, which can take no parameter. */
+/**
+ * Store each chart's part of {@link readOutcomeTraits} in its row. The view `instance_report` reads it there, because a view
+ * takes no parameters.
+ */
 export async function storeChartTraits(sql: Sql, which: "missing" | "all"): Promise<void> {
   const charts = await sql.query<{ id: number; chart: unknown }>(
     "list charts without traits",

@@ -9,7 +9,7 @@ import type { Sql, SqlPool } from "../sql.ts";
 const LIST_NOTES = `
   SELECT id, at, author, note FROM sagascope.instance_note WHERE machine_id = $1 AND subject = $2
   ORDER BY at DESC, id DESC LIMIT 500`;
-/** The lock makes an instance that is being deleted count as missing, instead of violating the foreign key. */
+/** Locks the instance, so that a concurrent deletion is reported as a missing instance instead of a foreign key violation. */
 const ADD_NOTE = `
   INSERT INTO sagascope.instance_note (id, machine_id, subject, author, note)
   SELECT $1, machine_id, subject, $4, $5 FROM sagascope.instance WHERE machine_id = $2 AND subject = $3 FOR KEY SHARE

@@ -30,7 +30,10 @@ const isWanted = (time: string): string =>
 const ofEachChart = (statuses: string): string => `
   SELECT i.* FROM unnest(${CHARTS}) AS c (id) CROSS JOIN LATERAL (${startedBetween("c.id", statuses, FROM, BEFORE)}) i`;
 
-/** The instances that no valid tally counts. The finished ones are found by their start only while the tallies are far behind. */
+/**
+ * The instances that no valid tally counts. Finished ones are looked up by `started_at` if the tallies have not reached the
+ * reported periods yet, and otherwise by `finished_at`.
+ */
 const UNTALLIED = `
   ${ofEachChart("'active'")}
   UNION ALL ${ofEachChart(FINISHED)} WHERE ${TALLIED} <= ${FROM} AND i.finished_at >= ${TALLIED}
@@ -40,7 +43,7 @@ const UNTALLIED = `
   UNION ALL ${talliedIn("outdated", TALLIED)}`;
 
 /** The tallied instances whose status may differ from the tallied one, because of an open dead letter, a child or a new ledger. */
-const IN_DOUBT = `
+const POSSIBLY_MISTALLIED = `
   SELECT i.* FROM (
     (${UNDECIDED_KEYS})
     UNION SELECT split_part(name, '/', 1), substr(name, strpos(name, '/') + 1) FROM jsonb_object_keys(${UNINDEXED}) AS name) k
@@ -48,12 +51,15 @@ const IN_DOUBT = `
     SELECT ${INSTANCE_FACTS} FROM sagascope.instance i WHERE i.machine_id = k.machine_id AND i.subject = k.subject LIMIT 1) i
   WHERE ${isWanted("started_at")} AND i.finished_at < ${TALLIED} AND (i.chart_id, ${START_HOUR}) NOT IN (SELECT * FROM outdated)`;
 
-/** A row with the weight -1 takes back what a tally says. The calls and timers of sleeping sagas are not read. */
+/**
+ * The status to count. A row with weight -1 subtracts an instance under its tallied status. The second case is a shortcut that
+ * avoids reading the calls and timers of sagas that are running normally.
+ */
 const STATUS = `CASE WHEN i.weight < 0 THEN ${statusApartFromDoubtSql(TRAITS)}
   WHEN ${isPlainlyRunning(TRAITS)} AND (i.machine_id, i.subject) NOT IN (${TROUBLED_KEYS} UNION (${stopKeysSql(TRAITS)})) THEN 'active'
   ELSE ${shownStatusSql(TRAITS, UNINDEXED)} END`;
 
-/** One statement, so that a worker which updates the tallies meanwhile cannot make it count an instance twice, or not at all. */
+/** A single statement, so that a concurrent update of the tallies cannot cause an instance to be counted twice or missed. */
 const COUNT = `
   WITH progress AS MATERIALIZED (SELECT ${TALLIED_BEFORE} AS tallied_before
   ), outdated AS MATERIALIZED (
@@ -66,7 +72,7 @@ const COUNT = `
     UNION ALL
     SELECT i.chart_id, ${START_HOUR}, ${TALLY_KEY}, sum(i.weight) FROM (
       SELECT *, 1 AS weight FROM (${UNTALLIED}) untallied
-      UNION ALL SELECT * FROM (${IN_DOUBT}) doubted, unnest(ARRAY[1, -1])) i
+      UNION ALL SELECT * FROM (${POSSIBLY_MISTALLIED}) doubted, unnest(ARRAY[1, -1])) i
     CROSS JOIN LATERAL (${outcomeSql(TRAITS, STATUS)}) o
     GROUP BY 1, 2, ${TALLY_KEY})
   SELECT
@@ -97,7 +103,7 @@ export interface OutcomeCounts {
     readonly hasHistory: boolean | null;
     readonly count: number;
   }[];
-  /** Set if instances were deleted before this time, when deletions were not counted yet. */
+  /** When the counting of deleted instances began. Null unless instances were deleted before then. */
   readonly deletionsSinceMs: number | null;
 }
 

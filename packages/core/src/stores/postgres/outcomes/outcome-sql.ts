@@ -4,7 +4,7 @@ import { CAUSE_TITLE } from "../dead-letters/cause-sql.ts";
 import { escapedJson } from "../escaped-json.ts";
 import { isOwnStep, mayBeInLife } from "../instances/life-sql.ts";
 
-/** The transitions in which a chart's reached states are looked for. It bounds the cost of an instance that never ends. */
+/** Only an instance's first transitions are searched for reached states. This bounds the cost of an instance that never ends. */
 const TRANSITIONS_MAX = 1_000;
 
 /** When the start of a row `i` of `sagascope.instance` was accepted. Releases before 0.12.0 did not store that. */
@@ -16,12 +16,12 @@ const HAS_TURNED_BACK = "i.phase NOT IN ('running', 'completed')";
 
 const OUTCOME = `CASE shown.status ${SHOWN_STATUSES.map((status) => `WHEN '${status}' THEN '${OUTCOME_OF_STATUS[status]}'`).join(" ")} END`;
 
-/** The last transition before the instance failed or was cancelled. If that completed it, it was undone afterwards. */
+/** The last transition before the instance failed or was cancelled. If its phase is `completed`, the saga was undone later. */
 const LAST_FORWARD = `
   SELECT h.revision, h.at, h.states, h.phase ${OWN_HISTORY} AND ${HAS_TURNED_BACK} AND h.phase IN ('running', 'completed')
   ORDER BY h.revision DESC LIMIT 1`;
 
-/** The failure that a saga has recorded. The stored form suffices, because only results are stored as references. */
+/** The failure in a saga's context. The snapshot's references need not be resolved, because only results are stored as references. */
 const SAGA_FAILURE = `
   SELECT context -> 'error' ->> 'step' AS step, context -> 'error' ->> 'reason' AS reason,
     context -> 'cancellation' ->> 'wasCompleted' = 'true' AS was_completed FROM (

@@ -6,7 +6,10 @@ import type { Sql, SqlPool } from "../sql.ts";
 import { outcomeSql } from "./outcome-sql.ts";
 import { INSTANCE_FACTS, START_HOUR, TALLIED_BEFORE, TALLY_KEY, talliedIn } from "./tally-sql.ts";
 
-/** How long a finished instance stays uncounted. By then its failure is usually grouped, so its hour need not be counted again. */
+/**
+ * The delay before a finished instance is tallied. By then its `saga_failure` row usually exists, which avoids a recount of its
+ * hour.
+ */
 const LAG_MS = 30_000;
 /** Newly finished instances, and outdated hours, per batch. */
 const INSTANCES_MAX = 10_000;
@@ -23,7 +26,10 @@ const FIND_WORK = `
             ORDER BY finished_at LIMIT ${INSTANCES_MAX}) batch) AS until,
          EXISTS (SELECT FROM sagascope.outcome_change) AS "hasChanges"`;
 
-/** A statement takes this lock before it reads the clock for `finished_at`, and keeps it until its transaction is visible. */
+/**
+ * The transactions that are writing to `instance`. A writer takes this table lock before it reads the clock for `finished_at`,
+ * and holds it until its commit is visible.
+ */
 const LIST_WRITERS = `
   SELECT virtualtransaction AS id FROM pg_locks
   WHERE relation = 'sagascope.instance'::regclass AND mode = 'RowExclusiveLock'
@@ -39,8 +45,9 @@ const FORGET_AFTER_CLOCK_CHANGE = `
 const BEFORE = "(SELECT tallied_before FROM sagascope.outcome_progress)";
 
 /**
- * Adds the instances that finished before $2, and counts outdated hours again. It is one statement, so that it deletes exactly
- * the changes whose result it sees. A change to an instance that is not counted yet outdates nothing.
+ * Adds the instances that finished before $2 to the tallies, and recounts outdated hours. It is a single statement, so that it
+ * deletes exactly the `outcome_change` rows whose effects it sees. A change to an instance that is not tallied yet needs no
+ * recount.
  */
 const TALLY = `
   WITH outdated AS MATERIALIZED (
@@ -113,7 +120,7 @@ const OUTDATE_BY_HISTORY = `
   INSERT INTO sagascope.outcome_change (machine_id, chart_id, hour, finished_at)
   SELECT DISTINCT machine_id, chart_id, hour, timestamptz '-infinity' FROM sagascope.outcome_tally WHERE has_history AND hour < $1`;
 
-/** Have the tallies that were read from history before this time counted again. No trigger sees a partition being dropped. */
+/** Mark for a recount the tallies before this time that were derived from history. Dropping a history partition fires no trigger. */
 export async function outdateTalliesOfHistory(sql: Sql, before: Date): Promise<void> {
   await sql.query("outdate outcome tallies", OUTDATE_BY_HISTORY, [before]);
 }

@@ -1,6 +1,6 @@
 // What the writer and the reader of `sagascope.outcome_tally` share.
 
-/** The columns of `outcomeSql` that a tally is kept by. */
+/** The columns of `outcomeSql` by which tallies are grouped. */
 export const TALLY_KEY = "outcome, failed_step, reason_key, reached, has_history";
 
 /** The columns of a row `i` of `sagascope.instance` that `outcomeSql` and the statuses read. */

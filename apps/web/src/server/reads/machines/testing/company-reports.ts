@@ -29,7 +29,7 @@ import { ACCEPT, hasAcceptStep } from "../../../../../../../tests/engine/compani
 import { openTestDatabase } from "../../../testing/open-test-database.ts";
 import { expectReport, type Known, tallyAll } from "./expect-report.ts";
 
-/** The faults that leave a dead letter which the instance cannot go on without. */
+/** The faults whose dead letter blocks the instance. */
 const BLOCKING = ["failing", "paused-child", "invalid", "premature", "early"];
 
 function knownOf(

@@ -8,7 +8,7 @@ import type { WebTestDatabase } from "../../../testing/open-test-database.ts";
 import { callerAs } from "../../../trpc/testing/caller-as.ts";
 import type { MachineReport } from "../get-report.ts";
 
-/** What a test knows of an instance, without any code of the report. */
+/** The expected facts about an instance, derived without the report's code. */
 export interface Known {
   readonly subject: string;
   readonly outcome: Outcome;
