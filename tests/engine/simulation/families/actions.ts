@@ -68,8 +68,8 @@ export function listActions({ providers }: World, root: Report): readonly Action
 }
 
 /**
- * Actions that undo a step's effect by hand and record that. They are listed only for families that are compensating or whose
- * compensation has failed, because the rules require a completed saga to keep every effect.
+ * Actions that undo a step's effect by hand and record that. They are listed only for families that have failed, were cancelled
+ * or are compensating, because the rules require a completed saga to keep every effect.
  */
 export function listRecords({ providers }: World, root: Report): readonly Action[] {
   if (providers.isBusyWith(root.order) || root.order.saga.isXState) return [];

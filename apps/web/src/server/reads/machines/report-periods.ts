@@ -26,10 +26,7 @@ export interface Periods {
   readonly bucketMs: number;
 }
 
-/**
- * Instances are tallied by the hour, so a range is widened to whole hours. It covers at least one hour, and a longer range than
- * 366 days is cut at its start.
- */
+/** Instances are tallied by the hour, so a range is widened to whole hours. A range of over 366 days is cut to its last 366. */
 export function periodsOf(chosen: z.infer<typeof reportRangeSchema>, now: Date): Periods {
   const endMs = chosen.before ? Date.parse(chosen.before) : now.getTime() + 1;
   const latestMs = now.getTime() + SPAN_MAX_MS;
