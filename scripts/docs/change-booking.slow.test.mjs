@@ -54,7 +54,7 @@ async function book(faults = {}) {
   const workers = await startWorkers(backend, project);
   // Time passes while the application waits, so that retries become due.
   const plain = connect(async () => (await workers.work()) || void (await backend.advance(5_000)));
-  // An undo waits for its answer in real time, so the default would not be enough on a busy machine.
+  // An undo waits for its answer in real time, so the default `waitMs` could be too short on a busy machine.
   const undo = (saga, subject, options) =>
     plain.undo(saga, subject, { ...options, waitMs: 240_000 });
   const client = { ...plain, undo };

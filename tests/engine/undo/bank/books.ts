@@ -1,4 +1,4 @@
-// A bank that protects nobody: it forgets a key after a day, and pays out every refund that has a new key.
+// A bank without safeguards: its idempotency keys expire after a day, and it pays out every refund that has a new key.
 import { HOUR_MS } from "../../sagas/forward-shop.ts";
 
 export const KEY_MEMORY_MS = 24 * HOUR_MS;

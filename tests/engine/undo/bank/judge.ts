@@ -71,7 +71,10 @@ function isLateRequest({ source, eventType }: SeenLetter): boolean {
   return source === "envelope" && !eventType.includes("PAID");
 }
 
-/** A crash leaves a charge in doubt if the bank declines its repeat, or if the saga is cancelled before that. */
+/**
+ * Whether a dead letter reports a charge with an unknown outcome. A crash causes that if the bank declines the repeated charge,
+ * or if the saga is cancelled before it repeats the charge.
+ */
 function isCrashedCall({ reason, eventType }: SeenLetter): boolean {
   return reason === "unknown_outcome" && eventType.startsWith("invoke.s");
 }
@@ -92,17 +95,20 @@ function* acceptedUndoLeavesNoEffect(story: Story): Iterable<string> {
   const mayBeOverruled = ({ answer, by, status }: Act) =>
     answer === "pending" || (by === "operator" && status !== "completed");
   if (undos.every(mayBeOverruled) && letters.some(isLateRequest)) return;
-  // Only the undo of a completed saga promises that the bank still knows the keys, and a forced one does not.
-  const isPromised = ({ atMs }: Charge) =>
+  // A refund may miss its charge because the key has expired. That is a violation only if an unforced undo of a completed saga was
+  // accepted when the key had already expired.
+  const isMissExcused = ({ atMs }: Charge) =>
     first.status !== "completed" || first.isForced || first.atMs - atMs < KEY_MEMORY_MS;
   const left = ({ unrefundedIds }: Rest) =>
-    charges.filter((one) => unrefundedIds.includes(one.id) && !(one.wasMissed && isPromised(one)));
+    charges.filter(
+      (one) => unrefundedIds.includes(one.id) && !(one.wasMissed && isMissExcused(one)),
+    );
   if (!run.beforeRepair.letters.some((letter) => letter.order === order.subject))
     for (const { place } of left(run.beforeRepair)) yield `${place} stays without a dead letter`;
   for (const { place } of left(run.afterRepair)) yield `${place} stays after the repair`;
 }
 
-/** So a refused undo, a dry run and a late cancellation cause no call. */
+/** Require a cause for every refund. In particular, a refused undo, a dry run and a late cancellation must cause no call. */
 function* everyRefundHasACause(story: Story): Iterable<string> {
   const { acts, requests, letters, completedMs } = story;
   for (const { kind, place, atMs } of requests) {

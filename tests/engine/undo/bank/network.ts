@@ -1,4 +1,4 @@
-// The unreliable way from the sagas to the bank's books.
+// The unreliable network between the sagas and the bank.
 import type { ManualClock } from "../../../../packages/core/src/testing/kit/manual-clock.ts";
 import { lostAnswer, refusal } from "../../sagas/forward-shop.ts";
 import { createDice } from "../../simulation/scenario.ts";

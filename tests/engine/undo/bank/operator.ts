@@ -19,8 +19,8 @@ export interface Desk {
 }
 
 /**
- * Refund a charge by hand, and record that. A record can be refused unless the order is at rest, so the operator then
- * pays only once it has been accepted.
+ * Refund a charge by hand, and record that. Unless the order is idle, the engine may refuse the record, so the operator then
+ * refunds only after it is accepted.
  */
 export async function refundByHand(desk: Desk, charge: Charge, isAtRest: boolean): Promise<void> {
   const entry = (await desk.entries()).find((one) => isEntryOf(one, charge));
@@ -62,7 +62,7 @@ async function settleUnknownOutcome(desk: Desk, { id, envelopeId }: Letter): Pro
   if (await desk.resolve(id, "undone")) books.refundByHand(charge);
 }
 
-/** The entry of a payment that its wait has taken has no key. */
+/** Whether a ledger entry is this charge. A payment that a wait took has no key, so it is matched by its step. */
 function isEntryOf({ key, step }: LedgerEntry, charge: Charge): boolean {
   return key === undefined ? step === charge.place : key === charge.key;
 }

@@ -21,7 +21,7 @@ import { projectOf } from "./project.ts";
 import { type Move, type Order, type Scenario, TURN_MS, TURNS_MS } from "./scenario.ts";
 
 const OPERATOR = { project: PROJECT, actor: "operator", reason: "checked", dryRun: false };
-/** A client waits in real time, so the default would not be enough on a busy machine. */
+/** A client waits in real time, so the default `waitMs` could be too short on a busy machine. */
 const ASKING = { reason: "the customer cancelled", waitMs: 240_000 };
 /** After the last turn, time passes in longer steps, until the orders need nothing more. */
 const LAST_STEP_MS = 6 * TURN_MS;
@@ -45,7 +45,7 @@ export interface SeenLetter extends Pick<Letter, "id" | "reason" | "source" | "e
   readonly order: string;
 }
 
-/** What was left while no order was moving. */
+/** The state of a run once no order makes progress. */
 export interface Rest {
   readonly unrefundedIds: readonly string[];
   readonly letters: readonly SeenLetter[];
@@ -235,7 +235,8 @@ export async function play(scenario: Scenario, installation: Installation): Prom
       const isMoving = ({ subject }: Order) =>
         network.isBusyWith(subject) ||
         ["retrying", "compensating", "overdue"].includes(`${statuses.get(subject)}`);
-      // A sleeping saga is Active, like one that waits for ever.
+      // Advance the clock at least three times, because the status does not distinguish a sleeping saga from one that waits
+      // forever.
       if (step >= 3 && moving.length === 0 && !orders.some(isMoving)) break;
       await backend.advance(LAST_STEP_MS);
       await playTurn(new Map(moving.map((order) => [order, movesOf(order)])));

@@ -50,7 +50,7 @@ export type Move =
   | "refundByHand"
   /** Act on the open dead letters, after checking the bank's books. */
   | "repair"
-  /** The next four are tried without a look at the books, and only on a saga that has been undone or cancelled. */
+  /** The operator tries the next four without checking the books, and only on a saga that has been undone or cancelled. */
   | "restart"
   | "resume"
   | "rewind"

@@ -1,4 +1,4 @@
-// What the generated runs must contain, so that the judge's silence means something.
+// Situations that the generated runs must contain, so that a run without violations has actually tested the rules.
 import type { Act, Run } from "./play.ts";
 
 const hasAct = (wanted: Partial<Act>) => (run: Run) =>

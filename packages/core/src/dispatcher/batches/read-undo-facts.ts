@@ -12,7 +12,7 @@ interface UndoReaders {
 }
 
 /**
- * Complete the facts on which the event of `client.undo` is decided.
+ * Load the remaining facts that `decideUndo` needs for a `client.undo` event: the child sagas and their code.
  *
  * @param line - the instance and its ancestors, from the root down
  * @throws {StoreUnavailableError} if the store cannot be reached

@@ -8,7 +8,7 @@ import { declaredKeysFor } from "./key-advice.ts";
 import { isAt } from "./place.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
-/** What predicts the undo of a completed saga that has no parent. Not masked, and never shown. */
+/** The facts needed to predict whether a completed saga without a parent can be undone. Not masked, and never shown. */
 export interface UndoReading {
   readonly own: SagaLedger;
   readonly descendants: readonly SagaLedger[];
@@ -17,7 +17,7 @@ export interface UndoReading {
   readonly isEnabled: boolean;
 }
 
-/** How to reverse a completed saga. Nothing is wrong with it, so this is none of a cause's `actions`. */
+/** How to reverse a completed saga. This is not among a cause's `actions`, because nothing is wrong with the saga. */
 export interface Reversal {
   readonly text: string;
   /** Set if its dry run would pass, provided that a worker still has the saga's code. */

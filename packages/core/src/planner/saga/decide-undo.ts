@@ -37,7 +37,7 @@ export interface UndoMember {
 interface SagaCode {
   readonly saga: SagaModel;
   readonly keys: KeyFactsByCall;
-  /** The steps that need no compensation by the current version, unless the ledger already marks them. */
+  /** The steps that need no compensation according to the machine's current version. Omit it if the ledger already marks them. */
   readonly mayRemain?: readonly string[];
 }
 
@@ -60,7 +60,7 @@ interface UndoRefusal {
   readonly why: string;
 }
 
-/** A key that a compensation would refer to. A child's keys count as the key of the step that started the child. */
+/** An idempotency key that a compensation would refer to. A child saga's keys are aged from the step that started the child. */
 interface StepKey extends Pick<LedgerEntry, "step" | "key"> {
   readonly lifetimeMs: number;
 }
@@ -173,7 +173,7 @@ function findObstacle(
     for (const { lifetimeMs = DEFAULT_KEY_LIFETIME_MS } of below)
       stepKeys.push({ step: step.name, key: entry.key, lifetimeMs });
   }
-  // A child judges its parent's command without its ledger.
+  // A child saga checks its parent's undo with `whyTooLate`, without its ledger, so apply the same check here.
   const ofChild = path.length > 0 && whyTooLate(saga, instance.snapshot, true);
   return ofChild ? refusal("step", `${owner} cannot be undone: ${ofChild}`) : stepKeys;
 }
