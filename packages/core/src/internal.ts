@@ -161,8 +161,8 @@ export {
 export type { SubjectDiagnosis } from "./operations/diagnosis/diagnose.ts";
 export type { DiagnosedCause, Diagnosis } from "./operations/diagnosis/diagnosis.ts";
 export type { Link, Problem, ProblemOf } from "./operations/diagnosis/explanation.ts";
-export type { RemainingEffect } from "./operations/diagnosis/in-effect.ts";
 export { stepRefOfLetter } from "./operations/diagnosis/letter-step.ts";
+export type { DiagnosedEffect } from "./operations/diagnosis/offer.ts";
 export type { PathLevel } from "./operations/diagnosis/place.ts";
 export {
   judgeRepair,
@@ -475,8 +475,8 @@ export {
   readEngineFacts,
 } from "./stores/postgres/incidents/read-engine-facts.ts";
 export { type Incidents, readIncidents } from "./stores/postgres/incidents/read-incidents.ts";
-export { readChartTraits, readOutcomeTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { resolveOvertakenOrders } from "./stores/postgres/incidents/resolve-orders.ts";
+export { readChartTraits, readOutcomeTraits } from "./stores/postgres/instances/chart-traits.ts";
 export { countStatuses, type StatusCount } from "./stores/postgres/instances/count-statuses.ts";
 export {
   BUDGET_START,

@@ -56,7 +56,8 @@ async function act(shop: Shop, move: keyof typeof ACTIONS, violations: Set<strin
   const request = await ACTIONS[move](shop);
   const dryRun = request && (await shop.command(request, true));
   if (!request || !dryRun || dryRun.refusals.length > 0) return dryRun;
-  if (move === "skip refund as undone" || move.startsWith("record")) shop.bank.refund([...shop.bank.payments].at(-1) ?? "");
+  if (move === "skip refund as undone" || move.startsWith("record"))
+    shop.bank.refund([...shop.bank.payments].at(-1) ?? "");
   if (move.endsWith("kept")) for (const key of shop.bank.payments) shop.world.kept.add(key);
   const { refusals = [] } = await shop.command(request, false);
   if (refusals.length > 0) violations.add(`'${move}' passed its dry run, and was refused`);

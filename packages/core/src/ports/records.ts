@@ -4,8 +4,9 @@ import type { StoredEdit } from "../dead-letters/letter-edits.ts";
 import type { Envelope } from "../envelope/envelope.ts";
 import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Priority } from "../kernel/priority.ts";
+import type { HandRecords } from "./hand-record.ts";
 import type { Found, KeyNote } from "./key-notes.ts";
-import type { Answer, ChildLedger, HandRecords } from "./ledger-entry.ts";
+import type { Answer, ChildLedger } from "./ledger-entry.ts";
 import type { PendingState } from "./pending-calls.ts";
 import type {
   EffectCall,

@@ -9,10 +9,10 @@ import type { JsonObject, JsonValue } from "../kernel/json.ts";
 import type { Priority } from "../kernel/priority.ts";
 import type { AbandonedEnding } from "./abandoned-ending.ts";
 import type { ChildSettlement } from "./child-calls.ts";
+import type { HandRecords } from "./hand-record.ts";
 import type { ItemOfGroup, ItemSettlement } from "./item-groups.ts";
 import type { PreStartEvent } from "./kept-events.ts";
 import type { KeyNote } from "./key-notes.ts";
-import type { HandRecords } from "./ledger-entry.ts";
 import type { PendingSettlement } from "./pending-calls.ts";
 import type { AnswerWrite } from "./stored-answer.ts";
 

@@ -1,4 +1,4 @@
-import type { RemainingEffect } from "@sagascope/core/internal";
+import type { DiagnosedEffect } from "@sagascope/core/internal";
 import { cleanup, screen } from "@testing-library/react";
 import { afterEach, expect, it } from "vitest";
 import { renderWithMockServer } from "@/trpc/testing/render-with-mock-server.tsx";
@@ -6,9 +6,9 @@ import { InEffectList } from "./in-effect-list.tsx";
 
 afterEach(cleanup);
 
-function applied(machineId: string, step: string): RemainingEffect {
+function applied(machineId: string, step: string): DiagnosedEffect {
   const at = { machineId, subject: "order-16", step };
-  return { ...at, path: [at], standing: "in-effect", disposition: "applied" } as RemainingEffect;
+  return { ...at, path: [at], standing: "in-effect", disposition: "applied" } as DiagnosedEffect;
 }
 
 it.each([
@@ -21,7 +21,7 @@ it.each([
 });
 
 it("links to the record dialog of the saga that has the entry, if the diagnosis offers that", () => {
-  const record = { kind: "record" } as RemainingEffect["record"];
+  const record = { kind: "record" } as DiagnosedEffect["record"];
   const inEffect = [
     { ...applied("payment", "charge"), key: "k/1", record },
     applied("order", "mail"),

@@ -1,4 +1,4 @@
-import type { DiagnosedCause, Diagnosis, RemainingEffect } from "@sagascope/core/internal";
+import type { DiagnosedCause, DiagnosedEffect, Diagnosis } from "@sagascope/core/internal";
 import { hiddenText, stepText } from "@sagascope/core/internal/words";
 import { useState } from "react";
 import { formatCount } from "@/lib/format-number.ts";
@@ -71,7 +71,7 @@ function Effects({ inEffect, inEffectCount, causes }: EffectsProps) {
   );
 }
 
-function isPendingAt({ at, problem }: DiagnosedCause, effect: RemainingEffect): boolean {
+function isPendingAt({ at, problem }: DiagnosedCause, effect: DiagnosedEffect): boolean {
   return (
     problem.kind === "pending" &&
     !effect.isSuperseded &&
@@ -82,7 +82,7 @@ function isPendingAt({ at, problem }: DiagnosedCause, effect: RemainingEffect): 
 }
 
 function Row(props: {
-  readonly effect: RemainingEffect;
+  readonly effect: DiagnosedEffect;
   readonly namesSaga: boolean;
   readonly isBrief: boolean;
   readonly isPending: boolean;

@@ -1,9 +1,9 @@
 import type { Answer } from "@sagascope/core";
 import type {
   DiagnosedCause,
+  DiagnosedEffect,
   Diagnosis,
   ProblemOf,
-  RemainingEffect,
   SuggestedAction,
 } from "@sagascope/core/internal";
 import { adviceText, adviseOnStep, CONTRADICTION_ADVICE } from "@sagascope/core/internal/reasons";
@@ -115,7 +115,7 @@ function answersOf({ answers }: SuggestedAction): readonly (Answer | undefined)[
 export function targetOf(
   { actions: [first], problem }: DiagnosedCause,
   inEffect: Diagnosis["inEffect"],
-): RemainingEffect | DiagnosedCause["problem"] {
+): DiagnosedEffect | DiagnosedCause["problem"] {
   const id = first && letterOf(first);
   return inEffect.find(({ letterId }) => id !== undefined && letterId === id) ?? problem;
 }

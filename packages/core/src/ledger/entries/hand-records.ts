@@ -1,7 +1,8 @@
 // An operator's record that an entry was undone by hand. It enters the ledger as the answer `undone`, and needs no dead letter.
 
 import type { JsonValue } from "../../kernel/json.ts";
-import { answerOfResolution, type HandRecord, type LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { HandRecord } from "../../ports/hand-record.ts";
+import { answerOfResolution, type LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall } from "../../ports/records.ts";
 import { waitRevisionsOf } from "../../ports/saga-snapshot.ts";
 import type { Evidence } from "./evidence.ts";

@@ -2,8 +2,9 @@ import { LATE_COMPENSATION, LATE_SUCCESS_AFTER_UNDO } from "../../dead-letters/s
 import type { JsonValue } from "../../kernel/json.ts";
 import type { Redactor } from "../../kernel/redaction/redactor.ts";
 import { keyOfChild } from "../../kernel/share.ts";
+import type { HandRecord } from "../../ports/hand-record.ts";
 import { callIdOf } from "../../ports/item-groups.ts";
-import type { HandRecord, LedgerEntry } from "../../ports/ledger-entry.ts";
+import type { LedgerEntry } from "../../ports/ledger-entry.ts";
 import type { PastCall, SagaRecords } from "../../ports/records.ts";
 import { skipAnswersOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
 import { missedEventOf, requestOfLetter } from "../../ports/saga-work-keys.ts";

@@ -2,10 +2,9 @@ import { actionsOf, onLetter, type SuggestedAction } from "./advice.ts";
 import { contradictionActions } from "./contradiction-advice.ts";
 import { hiddenText, summaryOf } from "./diagnosis-text.ts";
 import type { Explanation, LateEvent, Situation } from "./explanation.ts";
-import type { RemainingEffect } from "./in-effect.ts";
 import { withKeyAdvice } from "./key-advice.ts";
 import { leadOf } from "./lead-text.ts";
-import { offer } from "./offer.ts";
+import { type DiagnosedEffect, offer } from "./offer.ts";
 import { isAt, type PathLevel } from "./place.ts";
 import { type Reversal, reversalOf } from "./reversal.ts";
 import { packageIn } from "./short-types.ts";
@@ -72,7 +71,7 @@ export interface Diagnosis {
   /** Set if `causes` are only dead letters that hold nothing up: the causes that `lead` and `summary` describe. */
   readonly causesWithoutLateEvents?: readonly DiagnosedCause[];
   /** For a saga that has failed, was cancelled or has a dead letter: the steps of its family that are or may be in effect. */
-  readonly inEffect: readonly RemainingEffect[];
+  readonly inEffect: readonly DiagnosedEffect[];
   /** How many such steps there are, because a long `inEffect` is cut. */
   readonly inEffectCount: number;
   /** The machines of the family's child sagas that the reader's role excludes. Their steps are not in `inEffect`. */

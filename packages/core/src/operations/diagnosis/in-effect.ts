@@ -10,7 +10,6 @@ import {
   standingOf,
 } from "../../ledger/ledger-standing.ts";
 import type { Answer, LedgerEntry } from "../../ports/ledger-entry.ts";
-import type { SuggestedAction } from "./advice.ts";
 import type { PathLevel, Position } from "./place.ts";
 
 /** A step of a saga, or of one of its descendants, that is or may be in effect. */
@@ -33,8 +32,6 @@ export interface RemainingEffect extends Position {
   readonly letterId?: string | undefined;
   /** What the step returned, masked; absent if no result is stored. */
   readonly result?: JsonValue | undefined;
-  /** The action for an operator who has undone the step by hand; absent if its dry run would refuse that. */
-  readonly record?: SuggestedAction | undefined;
 }
 
 /** What remains of a family's ledger, in its order, and without results. */

@@ -42,8 +42,14 @@ export function offer(
   });
 }
 
+/** A remaining effect as a diagnosis lists it. */
+export interface DiagnosedEffect extends RemainingEffect {
+  /** The action for an operator who has undone the step by hand; absent if its dry run would refuse that. */
+  readonly record?: SuggestedAction | undefined;
+}
+
 /** An effect with the action that records it as undone by hand, if that is allowed. */
-export function withRecordAction(facts: SubjectFacts, effect: RemainingEffect): RemainingEffect {
+export function withRecordAction(facts: SubjectFacts, effect: RemainingEffect): DiagnosedEffect {
   const { step, key: entry = step, standing } = effect;
   // Offer nothing for an effect in doubt if its saga's records were not loaded, as for a child saga without open work.
   if (!facts.instances.find(isAt(effect))?.reading && standing === "in-doubt") return effect;

@@ -8,15 +8,6 @@ import { declaredKeysFor } from "./key-advice.ts";
 import { isAt } from "./place.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
-/** The facts needed to predict whether a completed saga without a parent can be undone. Not masked, and never shown. */
-export interface UndoReading {
-  readonly own: SagaLedger;
-  readonly descendants: readonly SagaLedger[];
-  readonly finishedMsAgo: number;
-  /** Whether `migrate --require` has excluded the workers that cannot undo. */
-  readonly isEnabled: boolean;
-}
-
 /** How to reverse a completed saga. This is not among a cause's `actions`, because nothing is wrong with the saga. */
 export interface Reversal {
   readonly text: string;

@@ -16,7 +16,6 @@ import type { RoundStanding } from "../../sagas/round-standing.ts";
 import type { Arrival, Consequences, Exchange } from "../story/story-members.ts";
 import type { RemainingEffect } from "./in-effect.ts";
 import type { Position } from "./place.ts";
-import type { UndoReading } from "./reversal.ts";
 import type { Comparison } from "./usually.ts";
 
 /** An instance, with the work that is stored for it. Error texts are masked. */
@@ -329,4 +328,13 @@ export interface SubjectFacts {
   readonly letterOwners?: ReadonlyMap<string, SagaLedger>;
   /** Whether the user's role is limited to some machines, in which case a producer may be hidden. */
   readonly isPartial: boolean;
+}
+
+/** The facts needed to predict whether a completed saga without a parent can be undone. Not masked, and never shown. */
+export interface UndoReading {
+  readonly own: SagaLedger;
+  readonly descendants: readonly SagaLedger[];
+  readonly finishedMsAgo: number;
+  /** Whether `migrate --require` has excluded the workers that cannot undo. */
+  readonly isEnabled: boolean;
 }

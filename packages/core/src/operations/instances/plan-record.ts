@@ -6,9 +6,9 @@ import type { SagaLedger } from "../../ledger/entries/saga-ledger.ts";
 import { isConfirmed } from "../../ledger/ledger-standing.ts";
 import { relyingRun } from "../../planner/saga/saga-run.ts";
 import { parentKeyOf } from "../../ports/family-members.ts";
+import type { HandRecord } from "../../ports/hand-record.ts";
 import {
   ANSWER_RESOLUTIONS,
-  type HandRecord,
   type LedgerEntry,
   MANUAL_RESOLUTIONS,
 } from "../../ports/ledger-entry.ts";

@@ -9,9 +9,10 @@ import type { AuditRowFields } from "../../operations/audit/audit-chain.ts";
 import type { AbandonedEnding } from "../../ports/abandoned-ending.ts";
 import type { WorkerRegistration } from "../../ports/engine-store.ts";
 import type { GateKey } from "../../ports/gates.ts";
+import type { HandRecords } from "../../ports/hand-record.ts";
 import type { GroupProgress } from "../../ports/item-groups.ts";
 import type { Found, KeyNote } from "../../ports/key-notes.ts";
-import type { Answer, HandRecords } from "../../ports/ledger-entry.ts";
+import type { Answer } from "../../ports/ledger-entry.ts";
 import type { PendingState } from "../../ports/pending-calls.ts";
 import type {
   ChartRecord,

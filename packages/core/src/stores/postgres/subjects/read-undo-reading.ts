@@ -1,7 +1,6 @@
 import { FORMAT_RELEASE, isReleaseBefore } from "../../../kernel/release.ts";
 import { childKeysIn } from "../../../ledger/ledger-standing.ts";
-import type { UndoReading } from "../../../operations/diagnosis/reversal.ts";
-import type { InstanceFacts } from "../../../operations/diagnosis/subject-facts.ts";
+import type { InstanceFacts, UndoReading } from "../../../operations/diagnosis/subject-facts.ts";
 import { parentOf } from "../../../ports/child-calls.ts";
 import { sagaModelOf } from "../../../sagas/saga-model.ts";
 import { readLedger, readLedgers } from "../instances/read-ledger.ts";
