@@ -20,6 +20,7 @@ import {
   type TestDatabase,
 } from "../../../packages/core/src/testing/fixtures/postgres/test-database.ts";
 import { sized } from "../../../packages/core/src/testing/fixtures/soak.ts";
+import { MINUTE } from "./shops.ts";
 import { FAULTS, MAILER_STOPS, type Topology, topology } from "./topologies.ts";
 
 const SEEDS = Array.from(
@@ -145,4 +146,14 @@ it("names the broken service or lists it among candidates, and never a stopped m
   expect(namedShareOf(isShownByBroker)).toBeGreaterThanOrEqual(0.95);
   expect(namedShareOf(({ namesAgree }) => namesAgree)).toBeGreaterThanOrEqual(0.9);
   expect(namedShareOf(() => true)).toBeGreaterThanOrEqual(0.55);
+});
+
+it("finds a stopped service although a timeout cancels its orders, and blames no mailer for those", {
+  timeout: sized(120_000, 900_000),
+}, async () => {
+  for (const seed of SEEDS) {
+    const shop = topology(seed, 12 * MINUTE);
+    if (shop.fault === "stops")
+      await judge(shop, `seed ${seed}: ${shop.broken}, the mailer stops ${shop.mailerStops}`);
+  }
 });

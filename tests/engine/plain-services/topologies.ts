@@ -65,8 +65,12 @@ export interface Topology {
   }[];
 }
 
-/** Consecutive seeds cycle through `FAULTS`. Each full cycle uses the next value of `MAILER_STOPS`. */
-export function topology(seed: number): Topology {
+/**
+ * Consecutive seeds cycle through `FAULTS`. Each full cycle uses the next value of `MAILER_STOPS`.
+ *
+ * @param timeoutMs - checkout cancels an order that the broken service has held up for this long
+ */
+export function topology(seed: number, timeoutMs = Infinity): Topology {
   const random = seeded(seed + 1);
   const fault = FAULTS[seed % FAULTS.length] ?? "none";
   const isVisible = ["stops", "crashes", "hangs"].includes(fault);
@@ -102,7 +106,10 @@ export function topology(seed: number): Topology {
     } else if (random() >= abandonedShare)
       for (const { name, sends } of CHAIN) {
         if (name === broken && last.atMs >= from && last.atMs < to) {
-          held.push(subject);
+          const cancelledAtMs = last.atMs + timeoutMs;
+          (cancelledAtMs <= 0 ? cancelled : held).push(subject);
+          if (cancelledAtMs <= 0)
+            events.push({ subject, type: "cancelled", source: "checkout", atMs: cancelledAtMs });
           for (const afterMs of fault === "fails" ? [5 * SECOND, 10 * SECOND] : [])
             retries.push({ ...last, source: `${name}.retry`, atMs: last.atMs + afterMs });
           break;

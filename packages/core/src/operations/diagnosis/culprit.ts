@@ -52,6 +52,8 @@ export interface StepProgress {
   readonly firstWaiting: readonly Arrival[];
   /** The key of the receiver in whose queue an open incident has found this step's orders. */
   readonly blamedKey?: string | undefined;
+  /** If nothing follows the step, when the first order ended with the same last event, at any step. */
+  readonly firstEndMs?: number | undefined;
 }
 
 export interface WaitingStep extends StepEvents, StepProgress {
@@ -183,9 +185,10 @@ function stoppedWithOrders(receiver: ReceiverState, step: WaitingStep, isKnown: 
 
 /**
  * For a step that is an end, or that no order has left: whether this stuck receiver may be the reason. It is not if orders also
- * ended there while it worked, as cancelled orders do, or if it receives all of an order's events, as an audit log does.
+ * ended with that event while it worked, as cancelled orders do, or if it receives all of an order's events, as an audit log does.
  */
-function mayBlockNextEvent(receiver: ReceiverState, { types, summary }: WaitingStep): boolean {
+function mayBlockNextEvent(receiver: ReceiverState, step: WaitingStep): boolean {
+  const { types, summary, firstEndMs = summary.firstMs } = step;
   if (types.length > 1 && types.every((type) => receivesAny(receiver, [type]))) return false;
-  return !hasWorked(receiver) || summary.firstMs > (stuckSinceOf(receiver) ?? 0) - WAIT_MIN_MS;
+  return !hasWorked(receiver) || firstEndMs > (stuckSinceOf(receiver) ?? 0) - WAIT_MIN_MS;
 }

@@ -2,6 +2,7 @@
 
 import { groupBy } from "../../kernel/group-by.ts";
 import { omit } from "../../kernel/omit.ts";
+import { DAY_MS } from "../../kernel/time-units.ts";
 import { type Order, type Peer, peersOf, withTies } from "./observed-order.ts";
 import {
   hasGoneOn,
@@ -13,6 +14,7 @@ import {
   summarizeStep,
   type UsualStep,
   usualWaitOf,
+  WAIT_FACTOR,
   WAIT_MIN_MS,
 } from "./usual-step.ts";
 import type { NextEvent, TiedEvent, TopicEvent, Usually } from "./usually.ts";
@@ -23,6 +25,8 @@ const END_SHARE_MAX = 1 / 10;
 const FIRST_GONE_MIN = 3;
 /** A type answers an event only if it comes no earlier in this share of the orders that have both. */
 const ANSWER_SHARE_MIN = 0.95;
+/** This many orders in a row that timed out are an outage. */
+const TIMEOUT_RUN_MIN = 3;
 const [RENEW_EARLY_MS, RENEW_MIN_MS, RENEW_MAX_MS] = [10_000, 5 * 60_000, 6 * 3_600_000];
 
 /** All that is stored about a step. */
@@ -59,7 +63,7 @@ export function summaryOf(
   const all = peersOf(keys, orders);
   const exact = all.filter(({ isExact }) => isExact);
   const isParallel = !hasEnoughPeers(exact) && all.filter(hasGoneOn).length >= PEERS_MIN;
-  const peers = isParallel ? all : exact;
+  const peers = withoutTimeoutRuns(isParallel ? all : exact);
   const usual = summarizeStep(peers, nowMs);
   const next = countTypes(peers.flatMap((one) => one.next ?? []));
   const waiting = peers.filter((one) => !hasGoneOn(one));
@@ -77,6 +81,27 @@ export function summaryOf(
     isEnd: isEnd(peers, usual),
     usual,
   };
+}
+
+/**
+ * Leaves out runs of orders that went on much later than the first ones, and with another type, as when a timeout cancels
+ * them during an outage. Otherwise the timeout would become the usual wait. A run that lasts a day is a changed process.
+ */
+function withoutTimeoutRuns(peers: readonly Peer[]): readonly Peer[] {
+  const gone = peers.filter(hasGoneOn);
+  const first = gone.slice(0, PEERS_MIN);
+  const [usual] = countTypes(first.flatMap((one) => one.next ?? []));
+  const limitMs = Math.max(WAIT_MIN_MS, ...first.map(({ tookMs }) => WAIT_FACTOR * tookMs));
+  const runs: Peer[][] = [[]];
+  for (const one of gone) {
+    const hasUsualType = one.next && usual && keyOf(one.next) === keyOf(usual);
+    if (hasUsualType) runs.push([]);
+    else if (one.tookMs > limitMs) runs.at(-1)?.push(one);
+  }
+  const isOutage = (run: readonly Peer[]): boolean =>
+    run.length >= TIMEOUT_RUN_MIN && (run.at(-1)?.atMs ?? 0) - (run[0]?.atMs ?? 0) < DAY_MS;
+  const timedOut = new Set(runs.filter(isOutage).flat());
+  return peers.filter((one) => !timedOut.has(one));
 }
 
 function lastOf(order: Order): TiedEvent | undefined {

@@ -13,7 +13,7 @@ export const PEERS_MAX = 2_000;
 /** If fewer similar orders went on, there is no verdict. */
 export const PEERS_MIN = 20;
 /** An order is due after this many usual waits. */
-const WAIT_FACTOR = 3;
+export const WAIT_FACTOR = 3;
 export const WAIT_MIN_MS = MINUTE_MS;
 /** Opening hours are known only to the half hour. */
 const WAIT_MIN_NEAR_CLOSED_MS = 45 * MINUTE_MS;

@@ -118,6 +118,12 @@ it("takes a retry loop for neither events nor dead letters", () => {
   ]);
 });
 
+it("does not report a retry queue behind the default exchange as unobserved", () => {
+  const retry = { consumers: 0, ...failsTo("", "pay") };
+  const found = survey({ shop: "topic" }, { pay: {}, "pay.retry": retry }, "shop placed pay");
+  expect(found.unobserved).toEqual([]);
+});
+
 it("binds to no alternate, headers or hashing exchange, and names the default exchange's queues", () => {
   const found = survey(
     {

@@ -239,7 +239,7 @@ export function readTopology(
   for (const name of [...services].filter(isInScope)) {
     const inbound = byQueue.get(name) ?? [];
     const queue = `${name}_error`;
-    if (inbound.length === 0) {
+    if (inbound.length === 0 && !(delays.has(name) && isRetryName(name))) {
       const reason = "only the default exchange reaches it, and that cannot be bound";
       unobserved.push({ kind: "queue", name, reason });
     } else if (inbound.some(({ source }) => source === name) && !existing.has(queue)) {

@@ -8,6 +8,7 @@ import {
   type TimeRange,
   WAIT_MIN_MS,
 } from "../../../operations/diagnosis/usual-step.ts";
+import type { TopicEvent } from "../../../operations/diagnosis/usually.ts";
 import { type JudgedStep, WINDOW } from "../../../operations/incidents/stall-rule.ts";
 import type { Sql } from "../sql.ts";
 
@@ -39,7 +40,7 @@ const WAITS = `
 
 /**
  * The `StepProgress` of step $1. Only its most frequent next type, $2, counts as progress, because another type, such as a
- * cancellation, can arrive while a service is down.
+ * cancellation, can arrive while a service is down. If nothing follows the step, $3 is its last type instead.
  */
 const PROGRESS = `
   WITH passed AS (
@@ -52,7 +53,10 @@ const PROGRESS = `
     (SELECT coalesce(json_agg(json_build_object('atMs', ${msOf("arrived_at")}, 'storedAtMs', ${msOf("last_at")}) ORDER BY arrived_at), '[]')
      FROM (SELECT * FROM sagascope.observed_order o WHERE ${IS_OPEN} AND arrived_at > coalesce(at, '-infinity')
            ORDER BY arrived_at LIMIT ${WINDOW}) o) AS "firstWaiting",
-    (SELECT max(facts -> 'steps' -> $1::bigint::text ->> 'blamedKey') FROM sagascope.stall) AS "blamedKey"
+    (SELECT max(facts -> 'steps' -> $1::bigint::text ->> 'blamedKey') FROM sagascope.stall) AS "blamedKey",
+    (SELECT min((summary ->> 'firstMs')::float8) FROM sagascope.observed_step
+     WHERE $3::jsonb IS NOT NULL AND CASE WHEN types::jsonb @> $3::jsonb THEN jsonb_build_array(summary -> 'after') @> $3::jsonb
+       AND ((summary ->> 'isEnd')::boolean OR json_array_length(summary -> 'next') = 0) END) AS "firstEndMs"
   FROM passed`;
 
 /** For step $1 and its due ranges $2. */
@@ -93,12 +97,18 @@ interface WaitRow extends Pick<DueOrders, "total" | "newest"> {
 export async function readProgress(
   sql: Sql,
   stepId: string,
-  { next: [next], isEnd }: StepSummary,
+  { next: [next], after, isEnd }: StepSummary,
 ): Promise<StepProgress> {
-  const type = next && [{ event: next.event, service: next.service, topic: next.topic }];
-  const values = [stepId, type && !isEnd ? JSON.stringify(type) : null];
+  const jsonOf = (type: TopicEvent | undefined): string | null =>
+    type ? JSON.stringify([{ event: type.event, service: type.service, topic: type.topic }]) : null;
+  const values = next && !isEnd ? [stepId, jsonOf(next), null] : [stepId, null, jsonOf(after)];
   const [row] = await sql.query<StepProgress>("read a step's progress", PROGRESS, values);
-  return { firstWaiting: [], ...row, blamedKey: row?.blamedKey ?? undefined };
+  return {
+    firstWaiting: [],
+    ...row,
+    blamedKey: row?.blamedKey ?? undefined,
+    firstEndMs: row?.firstEndMs ?? undefined,
+  };
 }
 
 /**
