@@ -425,6 +425,16 @@ describe("the diagnosis of a stalled order", () => {
     );
   });
 
+  it("keeps the culprit in the lead, however long the names are", async () => {
+    const queue = "warehouse-".repeat(12);
+    const receivers = [{ name: "warehouse", topic: "bus", types: ["paid"], queue }];
+    const observers = [{ name: "shop", topic: "bus" }];
+    await registerProject(sql, defineProject({ name: "shop", observers, receivers }));
+    await index();
+    await report(queue, 12, false);
+    expect((await diagnosisOf("order-42"))?.lead).toContain(`waiting for ${queue}`);
+  });
+
   it("says that the message was consumed, and names a new topic", async () => {
     const receivers = [
       { name: "warehouse", topic: "bus", types: ["paid"], queue: "inventory_queue" },

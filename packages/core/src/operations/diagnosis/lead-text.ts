@@ -135,8 +135,12 @@ export function leadOf(found: Worded, wording: Wording = {}): string {
   const sentenceWith = (length: number): string =>
     firstSentence(withShortErrors(cause, length), name, { ...wording, isBrief: true });
   const sentences = [ERROR_LENGTH_MAX, ERROR_LENGTH_MAX / 2].map(sentenceWith);
+  // Long ids and queue names must not push the culprit out of the lead.
+  const { problem, at } = cause;
+  const isStalled =
+    problem.kind === "last-seen" && comparisonSentences(at.subject, problem).isStalled;
   return (
-    sentences.find(({ length }) => length > 0 && length <= LEAD_LENGTH_MAX) ??
+    sentences.find(({ length }) => length > 0 && (length <= LEAD_LENGTH_MAX || isStalled)) ??
     `${name} ${standingText(cause)}.`
   );
 }
