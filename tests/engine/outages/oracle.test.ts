@@ -1,4 +1,4 @@
-// Each rule must catch its fault, even one that resembles an exempt case. These runs are written out here, not simulated.
+// Each rule must catch its fault, also next to the case that it exempts. The records here are written, not played.
 import { expect, it } from "vitest";
 import { times } from "../simulation/scenario.ts";
 import { FAULTS, type Fault, SECOND, TIMEOUT_MS } from "./faults.ts";

@@ -52,7 +52,7 @@ export interface StepProgress {
   readonly firstWaiting: readonly Arrival[];
   /** The key of the receiver in whose queue an open incident has found this step's orders. */
   readonly blamedKey?: string | undefined;
-  /** If nothing follows the step, when the first order ended with the same last event, at any step. */
+  /** When the first order ended with this step's last event, at this or any other step. Set only if nothing follows this step. */
   readonly firstEndMs?: number | undefined;
 }
 

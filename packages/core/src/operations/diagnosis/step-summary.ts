@@ -25,7 +25,7 @@ const END_SHARE_MAX = 1 / 10;
 const FIRST_GONE_MIN = 3;
 /** A type answers an event only if it comes no earlier in this share of the orders that have both. */
 const ANSWER_SHARE_MIN = 0.95;
-/** This many orders in a row that timed out are an outage. */
+/** This many consecutive timed-out orders indicate an outage. */
 const TIMEOUT_RUN_MIN = 3;
 const [RENEW_EARLY_MS, RENEW_MIN_MS, RENEW_MAX_MS] = [10_000, 5 * 60_000, 6 * 3_600_000];
 
@@ -84,8 +84,9 @@ export function summaryOf(
 }
 
 /**
- * Leaves out runs of orders that went on much later than the first ones, and with another type, as when a timeout cancels
- * them during an outage. Otherwise the timeout would become the usual wait. A run that lasts a day is a changed process.
+ * Leave out runs of orders that advanced much more slowly than the first orders, and with a different next event, as when a
+ * timeout cancels them during an outage. Otherwise the timeout would become the usual wait. A run that lasts a day or more is
+ * kept, because the process has then changed.
  */
 function withoutTimeoutRuns(peers: readonly Peer[]): readonly Peer[] {
   const gone = peers.filter(hasGoneOn);

@@ -40,7 +40,8 @@ const WAITS = `
 
 /**
  * The `StepProgress` of step $1. Only its most frequent next type, $2, counts as progress, because another type, such as a
- * cancellation, can arrive while a service is down. If nothing follows the step, $3 is its last type instead.
+ * cancellation, can arrive while a service is down. If nothing follows the step, $2 is null, and $3 is the step's last type,
+ * which is used to find `firstEndMs`.
  */
 const PROGRESS = `
   WITH passed AS (
