@@ -117,7 +117,7 @@ function remainsOf(plan: ErasurePlan): string[] {
       `${plural(unsearchedMessages, "sealed message")} from brokers could not be searched, and may mention the customer: the body is binary, or the key is not in SAGASCOPE_SEAL_KEYS.`,
     related.length > 0 && `Other subjects in the same conversations: ${related.join(", ")}.`,
     Boolean(remaining.operatorTexts) &&
-      `Audit entries, notes and saved views, with their jobs and commands, that have a searched text which may be another's: ${remaining.operatorTexts}. To erase them, give that text as a subject.`,
+      `Audit entries, notes and saved views, with their jobs and commands, that have a searched text which may be another's: ${remaining.operatorTexts}. To erase those with a name, include mentions; for any other text, give that text as a subject.`,
     auditEntries > 0 &&
       `Audit entries that mention the customer and were not written in erasable form: ${auditEntries}.`,
   ].filter((line) => line !== false);

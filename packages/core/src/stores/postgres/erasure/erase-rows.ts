@@ -108,7 +108,7 @@ function statementOf({ table, where, set }: ErasedRows): string {
     set === undefined
       ? `DELETE FROM sagascope.${table} x`
       : `UPDATE sagascope.${table} x SET ${set}`;
-  const digests = DIGESTS[table];
+  const digests = set === undefined ? DIGESTS[table] : undefined;
   // A reused subject keeps its receipts, and a digest could drop an event of its current instance.
   const isWhole = table === "inbox" ? "true" : "(g.subject = ANY (:reused)) IS NOT TRUE";
   const remembered = `, remembered AS (
@@ -116,12 +116,13 @@ function statementOf({ table, where, set }: ErasedRows): string {
     SELECT sagascope.erased_digest(VARIADIC d.parts), max(d.until)
     FROM changed g, LATERAL (VALUES ${digests}) d (parts, until) WHERE d.parts IS NOT NULL AND ${isWhole} GROUP BY 1
     ON CONFLICT (digest) DO UPDATE SET expires_at = greatest(m.expires_at, excluded.expires_at))`;
+  const deletesInstances = table === "instance" && set === undefined;
   // Delete an erased event's deliveries in the same statement. If the event has just arrived, its deliveries for other
   // consumers can be found only through it.
   const undelivered =
     ", undelivered AS (DELETE FROM sagascope.delivery WHERE event_seq = ANY (ARRAY(SELECT seq FROM changed)))";
   return `
     WITH changed AS (${change} WHERE ${where} RETURNING x.*)
-    ${digests === undefined ? "" : remembered} ${table === "instance" ? COUNT_ENDED : ""} ${table === "event" ? undelivered : ""}
-    SELECT count(*)::int AS n, ${table === "instance" ? "count(*) FILTER (WHERE status = 'active')::int" : "0"} AS running FROM changed`;
+    ${digests === undefined ? "" : remembered} ${deletesInstances ? COUNT_ENDED : ""} ${table === "event" ? undelivered : ""}
+    SELECT count(*)::int AS n, ${deletesInstances ? "count(*) FILTER (WHERE status = 'active')::int" : "0"} AS running FROM changed`;
 }

@@ -16,7 +16,7 @@ export interface ErasedRows {
 
 /** The columns of each table that can contain customer data. */
 export const TEXT_OF = {
-  instance: "subject, correlation_id, snapshot, undone_by_hand",
+  instance: "subject, correlation_id, snapshot",
   history: "cause_id, snapshot",
   history_result: "output",
   effect: "call, output, errors, late, progress, last_lookup",
@@ -148,6 +148,12 @@ const recordMentions = (columns: string, hasOwner: string): string =>
 const commandMentions = (columns: string): string =>
   recordMentions(columns, "coalesce(x.target ->> 'subject', x.target ->> 'letterId') IS NOT NULL");
 
+/** An instance's `HandRecords`, without the reasons that mention the customer. */
+const ANONYMOUS_HAND_RECORDS = unescapedJson(`
+  SELECT json_object_agg(r.key, CASE WHEN ${mentions(unescapedJson("r.value -> 'reason'"))}
+    THEN jsonb_set(r.value::jsonb, '{reason}', '"${ERASED}"')::json ELSE r.value END)
+  FROM json_each(${escapedJson("x.undone_by_hand")}) r`);
+
 const AUDITED_SUBJECT = "substring(x.target FROM '^instance [^/]*/(.*)$')";
 
 /**
@@ -196,6 +202,11 @@ export const ANNOTATIONS: readonly ErasedRows[] = [
     where: `${mentions("note")} OR fingerprint IN (${OWN_CAUSES})`,
   },
   { table: "instance_note", kind: "notes", where: `(${OF_INSTANCE}) OR ${mentions("note")}` },
+  {
+    table: "instance",
+    where: `undone_by_hand IS NOT NULL AND NOT (${OF_INSTANCE}) AND ${mentions("undone_by_hand")}`,
+    set: `undone_by_hand = ${ANONYMOUS_HAND_RECORDS}`,
+  },
   { table: "letter_group", where: `fingerprint IN (${OWN_CAUSES})` },
   { table: "saved_view", kind: "notes", where: mentions("name, query") },
   {
