@@ -133,6 +133,12 @@ describe("the recipe that changes a booking", () => {
     expect(await readStatement()).toEqual(CHANGED);
   });
 
+  it("starts the new booking if the card was declined for the old one", async () => {
+    const { change, readStatement } = await book({ charge: [refusal] });
+    expect([await change(), await change()]).toEqual(["b-1-changed", "b-1-changed"]);
+    expect(await readStatement()).toEqual(["charge 200"]);
+  });
+
   it("starts nothing if an operator keeps the old charge", async () => {
     const { change, act, readStatement } = await book({ refund: [refusal] });
     await change();
