@@ -15,7 +15,7 @@ describe("parseDurationOption", () => {
       const read = () => parseDurationOption("--expires", text);
       if (text === "5w")
         expect(read()).toBe(35 * 86_400_000); // the golden test vectors predate support for weeks
-      else if (seconds === null) expect(read).toThrow(`invalid age '${text}'`);
+      else if (seconds === null) expect(read).toThrow(`invalid duration '${text}'`);
       else expect(read()).toBe(seconds * 1_000);
     },
   );
@@ -30,7 +30,7 @@ describe("parseDurationOption", () => {
   });
 
   it.each(["1h30", "1month", "x1h", "1h-5m"])("rejects the malformed duration %s", (text) => {
-    expect(() => parseDurationOption("--wait", text)).toThrow(`invalid age '${text}'`);
+    expect(() => parseDurationOption("--wait", text)).toThrow(`invalid duration '${text}'`);
   });
 });
 

@@ -89,7 +89,7 @@ export function parseDurationOption(name: string, text: string): number {
   const parts = [...text.matchAll(DURATION_PART)];
   if (parts.length === 0 || parts.map(([part]) => part).join("") !== text) {
     throw new UsageError(
-      `${name}: invalid age '${text}', use numbers with ms, s, m, h, d or w, such as 1h30m`,
+      `${name}: invalid duration '${text}', use numbers with ms, s, m, h, d or w, such as 1h30m`,
     );
   }
   return parts.reduce(

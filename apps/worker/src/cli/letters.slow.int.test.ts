@@ -133,7 +133,7 @@ describe("sagascope dlq", () => {
     [["--older-than", "30d", "--yes"], "--reason is required"],
     [["--yes", "--reason", "r"], "exactly one of --id or --older-than"],
     [["--id", "x", "--older-than", "1d", "--yes", "--reason", "r"], "exactly one of"],
-    [["--older-than", "5x", "--yes", "--reason", "r"], "invalid age '5x'"],
+    [["--older-than", "5x", "--yes", "--reason", "r"], "invalid duration '5x'"],
   ])(
     "rejects a purge with the arguments %j, with exit code 2 and a one-line error [CLI-05] [CLI-06]",
     async (argv, problem) => {

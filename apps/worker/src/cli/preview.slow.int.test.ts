@@ -128,8 +128,8 @@ it("project check --save stores the affected instances for 'instances select', b
 
 it.each([
   [["--save"], "--save needs --history"],
-  [["--history", "30"], "--history: invalid age '30'"],
-  [["--history", ""], "--history: invalid age ''"],
+  [["--history", "30"], "--history: invalid duration '30'"],
+  [["--history", ""], "--history: invalid duration ''"],
   [["--history", "0d"], "--history must be longer than 0"],
 ])("project check rejects the options %j", async (argv, problem) => {
   expect(await check({}, argv)).toMatchObject({
