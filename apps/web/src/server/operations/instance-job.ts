@@ -63,7 +63,7 @@ export async function previewInstances(
     consideredMax: isPart ? KEYS_MAX : undefined,
   };
   const request = { machineId: filter.machine, action, targets, filter: kept, actor: actor.email };
-  return freezeInstances(fromPgPool(pool), request);
+  return freezeInstances(fromPgPool(pool), { ...request, named: filter.subjects });
 }
 
 /** The step and error of the filter's cause, as `freezeInstances` stores those of a group of failures. */

@@ -124,6 +124,7 @@ export function databaseClient(
         machineId: filter.machine,
         action,
         targets,
+        named: filter.subjects,
         filter: kept,
         actor,
       });

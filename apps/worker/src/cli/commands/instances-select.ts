@@ -3,7 +3,7 @@ import { ambiguousCancelText } from "@sagascope/core/internal/words";
 import { oneOf, parseInstantOption } from "../arguments.ts";
 import { CLIENT_OPTIONS, withClient } from "../client/with-client.ts";
 import { defineCommand, type Invocation } from "../command.ts";
-import { UsageError } from "../errors.ts";
+import { NotFoundError, UsageError } from "../errors.ts";
 import { commaList, flag, type OptionValues, parsed, text } from "../options.ts";
 import { terminationFields } from "../report-text.ts";
 import { fieldsText, timeText } from "../table-text.ts";
@@ -90,6 +90,8 @@ export const instancesSelect = defineCommand({
       client.selectInstances(filter, action),
     );
     invocation.output.result(selection, instanceSelectionText(selection));
+    if (selection.instances === 0 && selection.unselected)
+      throw new NotFoundError("none of the named subjects was selected");
   },
 });
 
@@ -163,9 +165,12 @@ export function instanceSelectionText({
   action,
   instances,
   sample,
+  unselected,
   cutOffAt,
 }: InstanceSelection): string {
   const more = instances > sample.length ? ", …" : "";
+  const leftOut = `${unselected?.join(", ")} (no such instance, or the action or another filter does not apply to it)`;
+  const dryRun = `sagascope replay-job start ${id} --hash ${hash} --wait 10m`;
   return fieldsText([
     ["selection", id],
     ["action", JSON.stringify(action)],
@@ -174,8 +179,9 @@ export function instanceSelectionText({
       "instances",
       `${instances} (machine ${machineId})${instances === 0 ? "" : `: ${sample.join(", ")}${more}`}`,
     ],
+    ...(unselected ? [["left out", leftOut] as const] : []),
     ["as of", timeText(new Date(cutOffAt))],
     ["hash", hash],
-    ["dry run", `sagascope replay-job start ${id} --hash ${hash} --wait 10m`],
+    ...(instances === 0 ? [] : [["dry run", dryRun] as const]),
   ]);
 }

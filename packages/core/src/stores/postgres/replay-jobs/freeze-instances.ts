@@ -34,6 +34,8 @@ export interface InstanceSelection {
   readonly instances: number;
   /** The subjects of the first few instances. */
   readonly sample: readonly string[];
+  /** The named subjects that were not selected. They are not stored, so only a new selection has them. */
+  readonly unselected?: readonly string[];
   readonly cutOffAt: Date;
   /** SHA-256 in hex over the machine, the masked action, and each subject with its revision. */
   readonly hash: string;
@@ -74,6 +76,8 @@ export async function freezeInstances(
     readonly action: BulkAction;
     readonly targets: readonly InstanceTarget[];
     readonly filter: object;
+    /** The subjects that the operator named, if any. */
+    readonly named?: readonly string[] | undefined;
     readonly actor: string;
   },
 ): Promise<InstanceSelection> {
@@ -115,7 +119,9 @@ export async function freezeInstances(
   });
   if (selection === undefined)
     throw new OperationRefusedError(`${kind}: no machine '${machineId}'`);
-  return selection;
+  const selected = new Set(subjects);
+  const unselected = [...new Set(request.named)].filter((subject) => !selected.has(subject));
+  return unselected.length === 0 ? selection : { ...selection, unselected };
 }
 
 /**
