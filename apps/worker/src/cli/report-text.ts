@@ -144,7 +144,10 @@ function commonFields(
       .filter(({ code }) => code !== "lookup" || !isLookupOutcome(report.outcome))
       .map(({ name, detail }) => [name.toLowerCase(), detail] as const),
     ...report.warnings.map((warning) => ["warning", warning] as const),
-    ...report.refusals.map((refusal) => ["refused", refusal] as const),
+    // A refused command prints its refusals as its error.
+    ...(report.outcome === "refused" ? [] : report.refusals).map(
+      (refusal) => ["refused", refusal] as const,
+    ),
     ...(report.error === undefined ? [] : [["error", report.error.message] as const]),
   ];
 }

@@ -4,6 +4,8 @@ import type { OperatorClient } from "./client/operator-client.ts";
 /** Translates a saga's generated names into those of its steps, for text output. JSON keeps the stored names. */
 export interface StepNames extends Pick<Labels, "call" | "event" | "isGeneratedField"> {
   readonly states: (paths: readonly string[]) => string;
+  /** Like `states`, next to a status. Every saga that has been compensated ends in `failed`, also after an undo, so that name is omitted. */
+  readonly besideStatus: (paths: readonly string[]) => string;
   /** The states that a call would lead to. */
   readonly outcome: (paths: readonly string[]) => string;
 }
@@ -11,6 +13,7 @@ export interface StepNames extends Pick<Labels, "call" | "event" | "isGeneratedF
 /** The names of a machine that is not a saga. */
 export const STORED_NAMES: StepNames = {
   states: (paths) => paths.join(", "),
+  besideStatus: (paths) => paths.join(", "),
   outcome: (paths) => paths.join(", "),
   call: String,
   event: String,
@@ -41,11 +44,12 @@ function namesOfSaga({ state, call, event, isGeneratedField }: Labels): StepName
     paths.map((path) => (path.includes(".") ? state(path) : path)).join(", ");
   return {
     states,
+    besideStatus: (paths) => (paths[0] === "failed" ? "-" : states(paths)),
     outcome: (paths) =>
-      paths[0] === "failed" ? "failed, with nothing left to compensate" : states(paths),
+      paths[0] === "failed" ? "ends, with nothing left to compensate" : states(paths),
     call,
     event,
-    isGeneratedField: (path) => isGeneratedField(path) || /^error(\.|$)/.test(path),
+    isGeneratedField: (path) => isGeneratedField(path) || /^(error|cancellation)(\.|$)/.test(path),
   };
 }
 

@@ -135,8 +135,10 @@ function toSummary(instance: ListedInstance) {
     status,
     phase,
     revision,
+    acceptedAt: instance.acceptedAt,
     startedAt,
     updatedAt,
+    finishedAt: instance.finishedAt,
     version: instance.version,
     chartId: instance.chartId,
   };
@@ -172,7 +174,7 @@ function instanceText(shown: ReturnType<typeof toShown>, names: StepNames): stri
     ["machine", shown.machine],
     ["version", `${shown.version} (chart ${shown.chartId})`],
     ["subject", shown.subject],
-    ["state", names.states([shown.state].flat())],
+    ["state", names.besideStatus([shown.state].flat())],
     ["status", shown.shownStatus ?? shown.phase],
     ["revision", String(shown.revision)],
     ["conversation", shown.correlationId],
@@ -205,7 +207,7 @@ function listText(
     instances.map((instance) => [
       instance.machineId,
       instance.subject,
-      names(instance.chartId).states(instance.states),
+      names(instance.chartId).besideStatus(instance.states),
       instance.shownStatus,
       String(instance.revision),
       timeText(instance.startedAt),

@@ -3,6 +3,7 @@ import { SHOWN_STATUS_TEXTS, type ShownStatus } from "../../kernel/display-statu
 import { groupLabel } from "../../sagas/call-labels.ts";
 import { labelsOf, quotedStates } from "../../sagas/saga-labels.ts";
 import { sagaModelOf } from "../../sagas/saga-model.ts";
+import { hasRolledBack } from "../../sagas/saga-state.ts";
 
 /** The text for each outcome of a call. If a command has several calls, `Aftermath.calls` is the outcome listed first here. */
 const OUTCOME_TEXTS = {
@@ -39,10 +40,12 @@ export function aftermathOf(facts: AftermathFacts, chart: Chart | undefined): Af
     const why = error && (outcome === "failed" || outcome === "retrying") ? ` (${error})` : "";
     return `The call '${labels.call(groupLabel(src))}' ${OUTCOME_TEXTS[outcome]}${why}.`;
   });
-  const where = quotedStates(states, chart && sagaModelOf(chart));
+  const saga = chart && sagaModelOf(chart);
+  // A saga ends in `failed` after a successful cancellation or undo too.
+  const where = saga && hasRolledBack(facts) ? "" : ` in ${quotedStates(states, saga)}`;
   const sentences = [
     ...new Set(ofCalls),
-    `The instance ${status === "active" ? "is now" : "has ended"} in ${where}.`,
+    `The instance ${status === "active" ? "is now" : "has ended"}${where}.`,
     // A state's name does not show that the instance needs a person, or what became of its effects.
     ...(["active", "completed"].includes(shownStatus)
       ? []

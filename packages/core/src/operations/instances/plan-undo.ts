@@ -1,6 +1,12 @@
 import { UNDO_EVENT } from "../../envelope/event-names.ts";
 import type { JsonObject } from "../../kernel/json.ts";
 import { decideUndo, NOT_A_SAGA, UNDO_NEEDS_UPGRADE } from "../../planner/saga/decide-undo.ts";
+import type { InstanceRecord } from "../../ports/records.ts";
+import {
+  hasAcceptedCancellation,
+  hasAcceptedUndo,
+  hasFailedToCompensate,
+} from "../../sagas/saga-state.ts";
 import { type RepairFacts, undoFactsOf } from "../commands/repair-facts.ts";
 import { type Finding, finding } from "../findings.ts";
 import {
@@ -36,10 +42,7 @@ function undoFindings(situation: ActionContext, facts: RepairFacts): readonly Fi
   if (!read || !ofUndo) return [finding("Saga", "refusal", NOT_A_SAGA)];
   if (env.canKeepEvents?.() !== true) return [finding("Store", "refusal", UNDO_NEEDS_UPGRADE)];
   const decision = decideUndo(ofUndo);
-  if (decision.kind === "unneeded")
-    return [
-      finding("Saga", "refusal", "the saga has failed, was cancelled or is already being undone"),
-    ];
+  if (decision.kind === "unneeded") return [finding("Saga", "refusal", whyUnneeded(instance))];
   const weight =
     decision.kind === "refused" && decision.cause === "window" ? "forcible" : "refusal";
   const refusals =
@@ -52,4 +55,14 @@ function undoFindings(situation: ActionContext, facts: RepairFacts): readonly Fi
     ...refusals,
     ...compensationFindings(situation, lookup.runtime, read.saga),
   ];
+}
+
+function whyUnneeded(instance: InstanceRecord): string {
+  if (hasFailedToCompensate(instance))
+    return "a compensation of the saga has failed: resume the saga to retry it";
+  const { status, snapshot } = instance;
+  const tense = status === "active" ? "is already being" : "was already";
+  if (hasAcceptedUndo(snapshot)) return `the saga ${tense} undone`;
+  if (hasAcceptedCancellation(snapshot)) return `the saga ${tense} cancelled`;
+  return `the saga has failed, and ${tense} compensated`;
 }
