@@ -32,6 +32,10 @@ const booking = defineSaga<{ subject: string }>("booking")
 const waiting = defineSaga<{ subject: string }>("waiting")
   .waitFor("paid", { event: "PAID", timeoutMs: 3_600_000 })
   .machine();
+const deposit = defineSaga<{ subject: string }>("deposit")
+  .step("charge", step("charge"))
+  .waitFor("signed", { event: "SIGNED", timeoutMs: 3_600_000 })
+  .machine();
 
 let database: WebTestDatabase;
 let engine: Engine;
@@ -44,7 +48,7 @@ beforeAll(async () => {
   database = await openTestDatabase();
   engine = await startTestEngine(
     database,
-    defineProject({ name: "shop", machines: [booking, waiting] }),
+    defineProject({ name: "shop", machines: [booking, waiting, deposit] }),
   );
   client = createClient({ databaseUrl: database.url });
 });
@@ -126,7 +130,79 @@ describe("an operator's undo of one saga", () => {
   });
 });
 
+describe("the CLI after an undo", () => {
+  it("does not call it a failure, and refuses a second undo once, with the cause", async () => {
+    await complete("twice");
+    const first = await cli("instances", "undo", "twice", ...REAL);
+    expect(first.code).toBe(0);
+    expect(first.stdout).not.toMatch(/failed|cancellation:/);
+    expect((await cli("instances", "list")).stdout).toMatch(/twice +- +cancelled/);
+    const { stdout, stderr } = await cli("instances", "undo", "twice", ...REAL);
+    expect(`${stdout}${stderr}`.match(/the saga was already undone/g)).toHaveLength(1);
+  });
+});
+
+describe("a step that was recorded as undone by hand", () => {
+  const record = async (subject: string, entry: string, why = reason) => {
+    const options = ["--entry", entry, "--answer", "undone", ...REAL.slice(0, -1), why];
+    expect(await cli("instances", "record", subject, ...options)).toMatchObject({ code: 0 });
+  };
+
+  it("is in a completed saga's diagnosis, with the other steps and their undo", async () => {
+    await complete("refunded");
+    await record("refunded", "charge");
+    const { stdout } = await cli("diagnose", "refunded");
+    expect(stdout).toContain("Recorded as undone by hand: charge. Still in effect: hotel.");
+    expect(stdout).toMatch(/only its other steps.*instances undo/);
+    expect(stdout).not.toContain("Nothing needs to be done");
+  });
+
+  it("is in a running saga's diagnosis at once", async () => {
+    await client.start("deposit", "unsigned", { subject: "unsigned" });
+    await eventually("its wait", async () => {
+      const row = await database.prisma.instance.findFirst({ where: { subject: "unsigned" } });
+      return row?.states.join().includes("signed");
+    });
+    await record("unsigned", "charge");
+    expect((await cli("diagnose", "unsigned")).stdout).toContain(
+      "Recorded as undone by hand: charge. The saga will start no further step.",
+    );
+  });
+
+  it("loses a reason that mentions an erased customer, and keeps the rest", async () => {
+    await complete("zelda-17", "neighbour");
+    await record("neighbour", "charge", 'mixed up with "zelda-17" \\ sorry');
+    await record("neighbour", "hotel", "released by phone \\u0000");
+    const plan = JSON.parse((await cli("erase", "dry-run", "zelda-17", "--json")).stdout);
+    const erased = await cli("erase", "run", plan.id, "--hash", plan.hash, ...REAL.slice(1));
+    expect(erased).toMatchObject({ code: 0 });
+    const { stdout } = await cli("instances", "show", "neighbour");
+    expect(stdout).not.toContain("zelda");
+    expect(stdout).toMatch(/^charge was recorded as undone .*erased/m);
+    expect(stdout).toContain("released by phone \\u0000");
+  });
+});
+
 describe("a bulk undo", () => {
+  it("names the given subjects that it leaves out, and fails if it selects none", async () => {
+    await complete("named");
+    const select = (subjects: string) =>
+      cli("instances", "select", "undo", "--machine", "booking", "--subjects", subjects);
+    expect(await select("named,nope")).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/^left out +nope \(/m),
+    });
+    const none = await select("nope");
+    expect(none.code).not.toBe(0);
+    expect(none.stdout).not.toContain("replay-job start");
+    const filter = { machine: "booking", subjects: ["named", "nope"] };
+    expect(await api().instanceJobs.preview({ ...filter, action: { kind: "undo" } })).toMatchObject(
+      {
+        unselected: ["nope"],
+      },
+    );
+  });
+
   it("selects only completed sagas, in the console and the CLI", async () => {
     await client.start("waiting", "running", { subject: "running" });
     await eventually("its start", () =>

@@ -105,7 +105,7 @@ export function diagnosisText(diagnosis: Diagnosis): string {
 function reversalLines({ reversal }: Diagnosis): string[] {
   if (reversal === undefined) return [];
   const command = reversal.undo ? ` For a dry run: ${suggestionText(reversal.undo)}` : "";
-  return [`Nothing needs to be done. ${reversal.text}${command}`];
+  return [`${reversal.hasBegun ? "" : "Nothing needs to be done. "}${reversal.text}${command}`];
 }
 
 /** The lead comes first, and is printed once. In a numbered list of causes, it stays in its place. */
@@ -148,7 +148,7 @@ function positionsText(
     instances.map((instance) => [
       instance.machineId,
       instance.version,
-      namesOf(instance.machineId).states(instance.states),
+      namesOf(instance.machineId).besideStatus(instance.states),
       instance.shownStatus,
       timeText(instance.updatedAt),
     ]),

@@ -6,6 +6,7 @@ import { withKeyAdvice } from "./key-advice.ts";
 import { leadOf } from "./lead-text.ts";
 import { type DiagnosedEffect, offer } from "./offer.ts";
 import { isAt, type PathLevel } from "./place.ts";
+import { recordedStepsText } from "./recorded-steps.ts";
 import { type Reversal, reversalOf } from "./reversal.ts";
 import { packageIn } from "./short-types.ts";
 import type { SubjectFacts } from "./subject-facts.ts";
@@ -115,11 +116,13 @@ export function toDiagnosis(
   const [first] = causes;
   const hidden = areChildrenIdle ? undefined : effects.hiddenMachines;
   const isOver = first?.status === "finished" && first.links.length === 0;
-  const reversal = isOver && reversalOf(facts, facts.instances.find(isAt(first.at)));
+  const instance = first && facts.instances.find(isAt(first.at));
+  const reversal = isOver && reversalOf(facts, instance);
+  const additions = [recordedStepsText(instance), hidden && hiddenText(hidden)].filter(Boolean);
   return {
     status: first?.status ?? "unknown",
     ...(first && { lead: leadOf(first, { now: facts.readAt }) }),
-    summary: summaryOf(causes, { now: facts.readAt }) + (hidden ? ` ${hiddenText(hidden)}` : ""),
+    summary: [summaryOf(causes, { now: facts.readAt }), ...additions].join(" "),
     isAmbiguous: causes.length > 1,
     causes: causes.map((cause) => toCause(facts, cause)),
     ...effects,

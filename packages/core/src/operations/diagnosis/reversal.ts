@@ -6,6 +6,7 @@ import { laneKey } from "../../planner/work/work.ts";
 import { onInstance, type SuggestedAction } from "./advice.ts";
 import { declaredKeysFor } from "./key-advice.ts";
 import { isAt } from "./place.ts";
+import { hasRecordedSteps } from "./recorded-steps.ts";
 import type { InstanceFacts, SubjectFacts } from "./subject-facts.ts";
 
 /** How to reverse a completed saga. This is not among a cause's `actions`, because nothing is wrong with the saga. */
@@ -13,6 +14,8 @@ export interface Reversal {
   readonly text: string;
   /** Set if its dry run would pass, provided that a worker still has the saga's code. */
   readonly undo?: SuggestedAction;
+  /** Set if an operator has already undone a step by hand. */
+  readonly hasBegun?: true;
 }
 
 const IF_UNWANTED = "If it is no longer wanted,";
@@ -46,18 +49,25 @@ export function reversalOf(
     },
   });
   const isLate = decision.kind === "refused" && decision.cause === "window";
+  const begun = hasRecordedSteps(own.ledger) && ({ hasBegun: true } as const);
   if (decision.kind === "refused" && !isLate)
-    return { text: `${IF_UNWANTED} ${BY_HAND}. Undo does not apply, because ${decision.why}.` };
+    return {
+      ...begun,
+      text: `${IF_UNWANTED} ${BY_HAND}. Undo does not apply, because ${decision.why}.`,
+    };
   if (!isEnabled)
     return {
+      ...begun,
       text: `${IF_UNWANTED} it can be undone after the upgrade, because ${UNDO_NEEDS_UPGRADE}.`,
     };
   if (isLate)
     return {
+      ...begun,
       text: `${IF_UNWANTED} an operator can force an undo, whose time limit has passed, or ${BY_HAND}.`,
     };
   return {
-    text: `${IF_UNWANTED} it can be undone.`,
+    ...begun,
+    text: `${IF_UNWANTED} ${begun ? "an undo compensates only its other steps" : "it can be undone"}.`,
     undo: onInstance("undo", instance, { kind: "undo" }),
   };
 }

@@ -47,8 +47,8 @@ interface Role extends Pick<SubjectFacts, "letters"> {
   readonly isOwn: boolean;
   /** Whether a machine that is not a saga has invoked it. Such a machine has no ledger that would list its steps. */
   readonly isInvoked: boolean;
-  /** Whether it or a descendant has a follow-up. */
-  readonly isFollowing: boolean;
+  /** Whether it or a descendant has a follow-up, or a step that was recorded as undone by hand. */
+  readonly needsLedger: boolean;
 }
 
 /**
@@ -57,7 +57,7 @@ interface Role extends Pick<SubjectFacts, "letters"> {
  */
 export async function withSagaFacts(
   sql: Sql,
-  { letters, isOwn, isInvoked, isFollowing }: Role,
+  { letters, isOwn, isInvoked, needsLedger }: Role,
   instance: InstanceFacts,
   failed: FailedRow | null,
   redaction: DisplayRedaction,
@@ -65,7 +65,7 @@ export async function withSagaFacts(
   const saga = sagaModelOf(instance.chart);
   const isTroubled =
     failed !== null ||
-    isFollowing ||
+    needsLedger ||
     instance.status === "cancelled" ||
     instance.calls.some(({ isDead }) => isDead) ||
     hasPausedRequest(instance) ||

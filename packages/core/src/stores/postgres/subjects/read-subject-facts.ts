@@ -103,7 +103,7 @@ interface Row extends Pick<SubjectFacts, "events" | "observers"> {
     readonly snapshot: unknown;
     readonly retries: readonly StoredRetry[] | null;
     readonly failed: FailedRow | null;
-    readonly isFollowing: boolean;
+    readonly needsLedger: boolean;
     readonly calls: readonly (WithErrors<Omit<CallFacts, "pending" | "lastLookup">> & {
       readonly pending: PendingState | null;
       readonly call: unknown;
@@ -210,7 +210,7 @@ export async function readSubjectFacts(
   const parents = new Map(children.map(({ child, parent }) => [child.subject, parent.subject]));
   const isWithin = (inner: string | undefined, outer: string): boolean =>
     inner !== undefined && (inner === outer || isWithin(parents.get(inner), outer));
-  const plain = row.instances.flatMap(({ chartId, failed, isFollowing: _own, ...stored }) => {
+  const plain = row.instances.flatMap(({ chartId, failed, needsLedger: _own, ...stored }) => {
     const version = versions.get(chartId);
     if (version === undefined) return [];
     const instance = toInstanceFacts(stored, version, redaction.of(stored.machineId));
@@ -265,10 +265,10 @@ export async function readSubjectFacts(
         (instance.subject !== story.startedBy || story.subjects.has(instance.subject)));
     const isInvoked = parent !== undefined && !isSaga(parent);
     const family = leading.filter((letter) => isWithin(letter.subject, instance.subject));
-    const isFollowing = row.instances.some(
-      (one) => one.isFollowing && isWithin(one.subject, instance.subject),
+    const needsLedger = row.instances.some(
+      (one) => one.needsLedger && isWithin(one.subject, instance.subject),
     );
-    const shown = { letters: family, isOwn, isInvoked, isFollowing };
+    const shown = { letters: family, isOwn, isInvoked, needsLedger };
     const read = await withSagaFacts(sql, shown, instance, failed, redaction);
     const undoReading = read.subject === subject ? await readUndoReading(sql, read) : undefined;
     instances.push(undoReading ? { ...read, undoReading } : read);
@@ -331,7 +331,7 @@ function toInstanceFacts(
     snapshot,
     lastSteps,
     ...instance
-  }: Omit<Row["instances"][number], "chartId" | "failed" | "isFollowing">,
+  }: Omit<Row["instances"][number], "chartId" | "failed" | "needsLedger">,
   version: Pick<InstanceFacts, "version" | "chart">,
   redactor: Redactor,
 ): InstanceFacts {

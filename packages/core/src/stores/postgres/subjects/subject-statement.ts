@@ -81,7 +81,7 @@ const INSTANCES = `
   SELECT i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.status, i.phase, i.states, i.revision,
          i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt",
          ${list(CALLS)} AS calls, ${retriesOfInstance()} AS retries, ${heldBecause("i")} AS "heldBecause", (${TOLERATED}) AS tolerated,
-         EXISTS (${FOLLOW_UPS}) AS "isFollowing",
+         (i.has_hand_records OR EXISTS (${FOLLOW_UPS})) AS "needsLedger",
          ${list(LAST_STEPS)} AS "lastSteps",
          (SELECT sagascope.whole(s.snapshot) FROM sagascope.instance s
           WHERE i.status = 'active' AND s.machine_id = i.machine_id AND s.subject = i.subject
@@ -157,7 +157,7 @@ const VERSIONS = `
   WHERE id IN (SELECT chart_id FROM involved UNION SELECT chart_id FROM sagascope.machine)`;
 
 const COLUMNS =
-  "machine_id, subject, project, chart_id, status, phase, states, revision, correlation_id, started_at, updated_at";
+  "machine_id, subject, project, chart_id, status, phase, states, revision, correlation_id, started_at, updated_at, undone_by_hand IS NOT NULL AS has_hand_records";
 
 const INVOLVED = `
   SELECT * FROM own
