@@ -41,7 +41,9 @@ function stateAnswer({ instance, states, step, isLive, graph }: Moment): Answer 
     states.map((path) => roundStateLabel(path, graph) ?? path).join(" and ") || "not started";
   if (!isLive && step) return { question, answer, detail: <Time at={step.at} show="ms" /> };
   if (instance.finishedAt) {
-    const took = formatDuration(instance.finishedAt.getTime() - instance.startedAt.getTime());
+    const took = formatDuration(
+      +instance.finishedAt - +(instance.acceptedAt ?? instance.startedAt),
+    );
     return {
       question,
       answer,

@@ -34,7 +34,7 @@ export async function isExportTruncated(
   return (await countKeys(prisma, await attentionKeys(prisma, attention))).more;
 }
 
-interface ExportedRow extends InstanceRow, InstanceOutcome {
+interface ExportedRow extends Omit<InstanceRow, "acceptedAt">, InstanceOutcome {
   /** The values of each searchable field, masked. */
   readonly fields: Readonly<Record<string, readonly string[]>>;
 }

@@ -193,7 +193,7 @@ function InstanceCell(props: {
     case "took":
       return (
         <Td end className={cx("text-ink-2", className)}>
-          {row.finishedAt && formatDuration(row.finishedAt.getTime() - row.startedAt.getTime())}
+          {row.finishedAt && formatDuration(+row.finishedAt - +(row.acceptedAt ?? row.startedAt))}
         </Td>
       );
     case "correlation":

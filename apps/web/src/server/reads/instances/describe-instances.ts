@@ -49,6 +49,8 @@ export interface InstanceRow {
   readonly states: readonly string[];
   readonly stateLabels: readonly string[];
   readonly correlationId: string;
+  /** When its start was stored or, if scheduled, due. Its duration counts from here. */
+  readonly acceptedAt?: Date;
   readonly startedAt: Date;
   readonly updatedAt: Date;
   readonly finishedAt: Date | undefined;

@@ -67,6 +67,8 @@ export interface InstanceView {
   readonly stepRemainders?: readonly StepRemainders[] | undefined;
   readonly states: readonly string[];
   readonly correlationId: string;
+  /** When its start was stored or, if scheduled, due. Its duration counts from here. */
+  readonly acceptedAt?: Date;
   readonly startedAt: Date;
   readonly updatedAt: Date;
   readonly finishedAt: Date | undefined;

@@ -34,7 +34,7 @@ const COUNT_MAX = 10_000; // an exact count above this is not worth its cost
 
 const COLUMNS = Prisma.sql`i.machine_id AS "machineId", i.subject, i.chart_id AS "chartId", i.revision, i.status, i.phase, i.states,
   i.correlation_id AS "correlationId", i.started_at AS "startedAt", i.updated_at AS "updatedAt", i.finished_at AS "finishedAt",
-  i.resumed_at AS "resumedAt", to_char(i.started_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS at`;
+  least(i.accepted_at, i.started_at) AS "acceptedAt", i.resumed_at AS "resumedAt", to_char(i.started_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') AS at`;
 
 type Found = Omit<Parameters<typeof describeInstances>[1][number], "machineVersion"> & {
   readonly at: string;

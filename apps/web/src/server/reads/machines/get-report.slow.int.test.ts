@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
 import {
   type Client,
   createClient,
@@ -13,6 +14,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { indexLeftEffects } from "../../../../../../packages/core/src/stores/postgres/left-effects/index-left-effects.ts";
 import { purgeBefore } from "../../../../../../packages/core/src/stores/postgres/retention/purge.ts";
 import { groupFailures } from "../../../../../../packages/core/src/stores/postgres/saga-failures/group-failures.ts";
+import { runHere } from "../../../../../worker/src/cli/testing/run-here.ts";
 import { narrowDatabase } from "../../access/narrow-database.ts";
 import { openTestDatabase, type WebTestDatabase } from "../../testing/open-test-database.ts";
 import { callerAs } from "../../trpc/testing/caller-as.ts";
@@ -127,6 +129,35 @@ it("groups the reasons at each step, with their errors masked", async () => {
   expect(
     JSON.stringify((await run("SELECT t::text FROM sagascope.outcome_tally t")).rows),
   ).not.toMatch(/declined|sold/);
+});
+
+it("answers how many failed, where, and how long they took with the manual's queries", async () => {
+  const page = new URL("../../../../../../docs/how-to/report-on-a-week.md", import.meta.url);
+  const [failures = "", durations = ""] = readFileSync(page, "utf8").match(/^SELECT [^;]+/gm) ?? [];
+  expect((await run(failures)).rows.map((row) => Object.values(row).join(" ")).sort()).toEqual([
+    "needs_person charge compensation 1",
+    "needs_person charge paused 1",
+    "refused charge error 2",
+    "refused hotel error 1",
+  ]);
+  const { rows } = await run(durations);
+  expect(rows.map(({ outcome, orders }) => `${outcome} ${orders}`)).toEqual([
+    "completed 1",
+    "needs_person 1",
+    "refused 3",
+  ]);
+  expect(rows[0].median_ms).toBeGreaterThanOrEqual(QUEUED_MS);
+  expect(rows[2].p95_ms).toBeLessThan(QUEUED_MS);
+});
+
+it("gives the accepted time to the CLI's list, the console's list and the instance's page", async () => {
+  const { stdout } = await runHere({ DATABASE_URL: database.url }, ["instances", "list", "--json"]);
+  const { rows } = await api().instances.list({ filter: { machine: "booking" } });
+  const page = await api().instances.get({ machineId: "booking", subject: "queued" });
+  const waits = [...JSON.parse(stdout).instances, ...rows, page]
+    .filter(({ subject }) => subject === "queued")
+    .map(({ acceptedAt, finishedAt }) => +new Date(finishedAt) - +new Date(acceptedAt));
+  expect(waits.map((ms) => ms >= QUEUED_MS)).toEqual([true, true, true]);
 });
 
 it("counts the wait for a worker in the duration", async () => {
