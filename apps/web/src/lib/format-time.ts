@@ -48,14 +48,15 @@ export function formatMoment(at: Date, now: Date, zone: string): string {
   return formatDay(at, now, zone);
 }
 
-/** The axis label for a bucket's start: `14:31`, or `Fri 12:00` for buckets longer than an hour. */
-export function formatBucket(at: Date, bucketMs: number, zone: string): string {
-  const clock = { hour: "2-digit", minute: "2-digit" } as const;
-  return bucketMs > DAY_MS / 24
-    ? formatFor(zone, "bucket day", { weekday: "short", ...clock })
-        .format(at)
-        .replace(",", "")
-    : formatFor(zone, "bucket", clock).format(at);
+/** The label for a bucket's start in a plot that covers `spanMs`: `14:31` up to a day, `Fri 12:00` under a week, else `21 Aug 12:00`. */
+export function formatBucket(at: Date, spanMs: number, zone: string): string {
+  const clock = formatFor(zone, "bucket", { hour: "2-digit", minute: "2-digit" }).format(at);
+  if (spanMs <= DAY_MS) return clock;
+  const day =
+    spanMs < 7 * DAY_MS
+      ? formatFor(zone, "bucket weekday", { weekday: "short" })
+      : formatFor(zone, "day", { day: "numeric", month: "short" });
+  return `${day.format(at)} ${clock}`;
 }
 
 /** The full timestamp with its zone, for tooltips: `21 Aug 2026, 14:31:52.010 GMT+2`. */

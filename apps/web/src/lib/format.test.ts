@@ -58,10 +58,11 @@ describe("formatMoment", () => {
     expect(formatMoment(new Date("2025-11-18T07:05:00.000Z"), now, zone)).toBe("18 Nov 2025");
   });
 
-  it("formatBucket gives a chart time bucket's start time, with the weekday for buckets of several hours", () => {
+  it("formatBucket gives a chart time bucket's start time, with the weekday or date that its plot needs", () => {
     const at = new Date("2026-08-21T12:31:00.000Z");
-    expect(formatBucket(at, 60_000, zone)).toBe("14:31");
-    expect(formatBucket(at, 4 * 3_600_000, zone)).toBe("Fri 14:31");
+    expect(formatBucket(at, 24 * 3_600_000, zone)).toBe("14:31");
+    expect(formatBucket(at, 48 * 3_600_000, zone)).toBe("Fri 14:31");
+    expect(formatBucket(at, 168 * 3_600_000, zone)).toBe("21 Aug 14:31");
   });
 
   it("includes milliseconds and the zone on request", () => {

@@ -128,7 +128,7 @@ export function Select({
     <span className={cx("relative inline-flex", className)}>
       <select
         aria-label={label}
-        className="h-6.5 appearance-none rounded-2 border border-line-strong bg-surface pr-6.5 pl-[9px] text-12 font-medium shadow-1 hover:bg-surface-2"
+        className="h-6.5 max-w-full appearance-none truncate rounded-2 border border-line-strong bg-surface pr-6.5 pl-[9px] text-12 font-medium shadow-1 hover:bg-surface-2"
         {...rest}
         disabled={rest.disabled || awaitsHydration}
       >

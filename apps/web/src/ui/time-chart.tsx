@@ -40,7 +40,8 @@ export function TimeChart(props: {
   const ticks = niceTicks(Math.max(0, ...totals));
   const top = ticks.at(-1) ?? 1;
   const yOf = (value: number) => HEIGHT - (value / top) * HEIGHT;
-  const timeOf = (at: number) => formatBucket(new Date(sinceMs + at * bucketMs), bucketMs, zone);
+  const timeOf = (at: number) =>
+    formatBucket(new Date(sinceMs + at * bucketMs), length * bucketMs, zone);
   const labels = Math.min(X_LABELS, length + 1);
   const [first, ...others] = series;
   return (
@@ -101,7 +102,10 @@ export function TimeChart(props: {
           </rect>
         ))}
       </svg>
-      <div className="col-start-2 mt-1.5 flex justify-between" aria-hidden="true">
+      <div
+        className="col-start-2 mt-1.5 flex justify-between gap-x-2 text-center"
+        aria-hidden="true"
+      >
         {Array.from({ length: labels }, (_label, at) =>
           Math.round((at * length) / Math.max(1, labels - 1)),
         ).map((at) => (

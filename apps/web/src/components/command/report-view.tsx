@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { cx } from "@/lib/cx.ts";
-import { eventWords } from "@/lib/event-words.ts";
+import { eventWords, UNDO_EVENT } from "@/lib/event-words.ts";
 import { paths } from "@/lib/paths.ts";
 import { KeyValues } from "@/ui/card.tsx";
 import { CheckItem } from "@/ui/check-item.tsx";
@@ -32,7 +32,9 @@ export function ReportView(props: {
   const facts = factsOf(report);
   const change = report.kind === "cancel" ? undefined : stateChangeOf(report);
   // A skip is recorded as the success of its call, which did not happen.
-  const event = report.kind === "skip" ? "skip" : report.transitions[0]?.event;
+  const taken = report.kind === "skip" ? "skip" : report.transitions[0]?.event;
+  // An undo takes the chart's transition for a cancellation.
+  const event = report.kind === "undo" ? UNDO_EVENT : taken;
   // For these actions the checks list what is and is not compensated, which must be visible without scrolling.
   const isChecksFirst = ["compensate", "undo", "restart", "skip", "record", "migrate"].includes(
     report.kind ?? "",

@@ -111,6 +111,8 @@ function cancelledText(
   { cancelReason, wasCompleted }: Cancellation,
 ): string {
   const why = because(cancelReason);
+  if (isUndone && ending?.failedCompensation !== undefined)
+    return `${machineId} completed, and an undo was requested${why}. The undo has not finished.`;
   if (isUndone)
     return `${machineId} completed, but ${ending ? "was then" : "is being"} undone${why}.`;
   return `${machineId} ${wasCompleted ? "completed, but was then" : "was"} cancelled${why}.`;

@@ -113,13 +113,13 @@ function Row(props: {
           className="break-all text-ink-2"
         />
       )}
-      {effect.record && (
-        <RecordLink machineId={effect.machineId} subject={effect.subject} entry={effect} />
-      )}
       {result !== undefined && (
         <span className="line-clamp-2 min-w-0 *:whitespace-normal!">
           <JsonInline value={result} />
         </span>
+      )}
+      {effect.record && (
+        <RecordLink machineId={effect.machineId} subject={effect.subject} entry={effect} />
       )}
     </li>
   );

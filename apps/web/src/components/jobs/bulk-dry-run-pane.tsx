@@ -127,7 +127,8 @@ function Summary({ job }: { readonly job: Job }) {
       <>
         {calls && actionOf(job) !== "ask-now" && (
           <p className="mt-2 text-12 wrap-anywhere">
-            Would call <b className="font-strong">{calls.join(", ")}</b>
+            Would {job.kind === "undo" ? "first call" : "call"}{" "}
+            <b className="font-strong">{calls.join(", ")}</b>
             {part}. A dry run cannot tell whether a call succeeds.
           </p>
         )}

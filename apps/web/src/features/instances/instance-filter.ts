@@ -156,7 +156,7 @@ export function describeInstanceListFilter(filter: InstanceFilter): string {
     if (name === "unknownAt") return [`an unknown outcome of ${value}`];
     if (name === "outcome") return `outcome ${labelsOf(OUTCOME_CHOICES, value)}`;
     if (name === "stoppedAt") return [`stopped at ${value}`];
-    if (name === "reason") return ["one reason"];
+    if (name === "reason") return ["one reason from the report"];
     if (name === "retrying") return ["one group of retries"];
     if (name === "lookups") return ["one group of failing lookups"];
     if (name === "preview") return ["the saved deploy preview"];

@@ -112,6 +112,15 @@ it("links each count to the instances of its own period, and says what is sample
   expect(steps.getByRole("row", { name: /^audit/ }).textContent).toContain("other version");
 });
 
+it("states both ends of the period, and draws no plot for an empty one", async () => {
+  draw({ ...REPORT, started: pair(0, 50) });
+  const outcomes = await screen.findByRole("region", { name: "Outcomes" });
+  expect(outcomes.textContent).toMatch(
+    /from 2027-01-02 00:00 UTC, before 2027-01-03 00:00 UTC.*No instances in this period/,
+  );
+  expect(within(outcomes).queryByRole("img")).toBeNull();
+});
+
 it("shows what is in flight while the report is loading", async () => {
   draw(NEVER_RESPONDS);
   const steps = within(await screen.findByRole("table", { name: "Steps" }));

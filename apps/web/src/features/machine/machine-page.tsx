@@ -49,6 +49,7 @@ const STEPS_LEGEND =
   "Blue: sagas at the step or undoing it. Red: failed compensations and open dead letters. A return arrow marks a step with a compensation.";
 const FUNNEL_LEGEND =
   "How many of the period's instances got this far, and how many failed, were cancelled or wait for a person here.";
+const STEP_FUNNEL_LEGEND = `${FUNNEL_LEGEND} If a compensation failed, the saga counts as stopped at the step that was not undone.`;
 const PATH_LEGEND =
   "A possible path, not a recorded instance. Red: a failed call, and the state in which the path ends.";
 
@@ -288,7 +289,9 @@ function Figures(props: {
           {drawn
             ? PATH_LEGEND
             : showsFunnel
-              ? FUNNEL_LEGEND
+              ? showsSteps
+                ? STEP_FUNNEL_LEGEND
+                : FUNNEL_LEGEND
               : showsSteps
                 ? STEPS_LEGEND
                 : HEAT_LEGEND}{" "}

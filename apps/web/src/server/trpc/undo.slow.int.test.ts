@@ -124,7 +124,7 @@ describe("an operator's undo of one saga", () => {
     const failed = await cli("instances", "undo", "late-closed", ...REAL);
     expect(failed).toMatchObject({
       code: 1,
-      stderr: expect.stringMatching(/was then undone, and the compensation of charge failed/),
+      stderr: expect.stringMatching(/was being undone, and the compensation of charge failed/),
     });
     expect(booksOf("late")).toEqual(["late charge", "late hotel"]);
   });

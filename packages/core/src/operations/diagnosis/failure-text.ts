@@ -31,8 +31,10 @@ export function endClause(
   const why = endedByText(ending);
   if (failedCompensation !== undefined) {
     const first =
-      kind === "cancelled" && !at.isUndone
-        ? `was cancelled${because(ending.reason)}`
+      kind === "cancelled"
+        ? at.isUndone
+          ? "completed, was being undone"
+          : `was cancelled${because(ending.reason)}`
         : endClause(at, { ...ending, failedCompensation: undefined });
     return `${first}, and the compensation of ${failedCompensation} failed${because(compensationError)}`;
   }

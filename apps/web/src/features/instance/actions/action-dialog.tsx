@@ -38,7 +38,7 @@ interface ActionDialogProps {
 
 const FORCE_LABELS: Partial<Record<ActionKind, string>> = {
   migrate: "Force: accept that a step may run twice, or never be compensated.",
-  undo: "Force: undo it although its window has passed, and check each compensation at its provider.",
+  undo: "Force: undo it although its window has passed. I will check each compensation at its provider.",
   restart: "Force: I have checked that the parent still waits for this saga.",
 };
 

@@ -24,10 +24,7 @@ export function FunnelCard(props: {
   );
   return (
     <Card label={`${noun}s`} className="overflow-hidden">
-      <CardHeader
-        title={`${noun}s`}
-        sub="the last three columns count all instances, whenever they started"
-      />
+      <CardHeader title={`${noun}s`} sub="the last three columns ignore the time range" />
       <ScrollingTable caption={`${noun}s`}>
         <TableHead>
           <Th>{noun}</Th>
@@ -69,7 +66,7 @@ export function FunnelCard(props: {
 
 function NameCell({ label, isDrawn }: { readonly label: string; readonly isDrawn: boolean }) {
   return (
-    <Td className="min-w-36 whitespace-normal! wrap-anywhere">
+    <Td className="min-w-40 whitespace-normal! wrap-anywhere">
       <span className="mono">{label}</span>
       {!isDrawn && <span className="ml-2 text-ink-3">other version</span>}
     </Td>
@@ -93,9 +90,13 @@ function ReportCells(props: {
       <Td end>
         <ComparedCount scope={scope} counts={step?.stopped} filter={{ stoppedAt: name }} />
       </Td>
-      <Td fills className="py-1.5">
+      <Td className="w-full py-1.5">
         {step?.reasons.map(({ key, label, ...counts }) => (
-          <p key={key} title={label} className="truncate">
+          <p
+            key={key}
+            title={label}
+            className="line-clamp-3 min-w-56 whitespace-normal wrap-anywhere"
+          >
             <ComparedCount
               scope={scope}
               counts={counts}

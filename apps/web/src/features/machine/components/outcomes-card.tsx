@@ -1,6 +1,7 @@
 import { OUTCOME_TEXTS, OUTCOMES, type Outcome } from "@sagascope/core/internal/status";
 import type { ReactNode } from "react";
 import { formatCount, formatPlural } from "@/lib/format-number.ts";
+import { exactRangeWords } from "@/lib/time-range.ts";
 import { Card, CardHeader } from "@/ui/card.tsx";
 import { Legend } from "@/ui/meter.tsx";
 import { Note } from "@/ui/note.tsx";
@@ -35,15 +36,10 @@ export function OutcomesCard(props: { readonly scope: ReportScope; readonly isSa
     tone: TONES[outcome],
     values: plot[outcome],
   }));
-  const sub = (
-    <>
-      of the instances that started from <Time at={periods.from} /> until{" "}
-      <Time at={periods.before} />; the previous period is in brackets
-    </>
-  );
+  const range = { from: periods.from.toISOString(), before: periods.before.toISOString() };
   return (
     <Card label="Outcomes">
-      <CardHeader title="Outcomes" sub={sub} />
+      <CardHeader title="Outcomes" sub={`started ${exactRangeWords(range).join(", ")}`} />
       <div className="grid grid-cols-1 gap-3 px-3.5 py-3">
         <dl className="flex flex-wrap gap-x-7 gap-y-2">
           <Figure label="Started" meaning="The sum of the five outcomes.">
@@ -60,21 +56,25 @@ export function OutcomesCard(props: { readonly scope: ReportScope; readonly isSa
             </Figure>
           ))}
         </dl>
-        <TimeChart
-          label="Started instances by outcome"
-          sinceMs={periods.from.getTime()}
-          bucketMs={periods.bucketMs}
-          series={series}
-          format={formatCount}
-        />
+        {started.current === 0 ? (
+          <p className="text-12 text-ink-2">No instances in this period.</p>
+        ) : (
+          <TimeChart
+            label="Started instances by outcome"
+            sinceMs={periods.from.getTime()}
+            bucketMs={periods.bucketMs}
+            series={series}
+            format={formatCount}
+            className="mt-1.5"
+          />
+        )}
         <div className="flex flex-wrap justify-between gap-x-5 text-11 text-ink-2">
-          <Legend entries={series} />
-          {isSampled && (
-            <p>
-              Counts are exact. Durations are from a sample of {formatCount(sampled)} (
-              {formatCount(durations.previous.sampled)}) instances.
-            </p>
-          )}
+          {started.current > 0 && <Legend entries={series} />}
+          <p>
+            The previous period is in brackets.
+            {isSampled &&
+              ` Counts are exact; durations are from a sample of ${formatCount(sampled)} (${formatCount(durations.previous.sampled)}) instances.`}
+          </p>
         </div>
         <Gaps report={scope.report} isSaga={props.isSaga} />
       </div>

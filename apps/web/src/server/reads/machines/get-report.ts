@@ -65,7 +65,7 @@ export async function getReport(
   const steps = [...names].map((name) => funnelStepOf(name, groups));
   const keys = steps.flatMap(({ reasons }) => reasons.map(({ key }) => key));
   const [labelOf, current, previous] = await Promise.all([
-    readReasonLabels(prisma, machineId, keys),
+    readReasonLabels(prisma, machineId, chartIds, keys),
     sampleDurations(prisma, chartIds, hours),
     sampleDurations(prisma, chartIds, earlier),
   ]);
