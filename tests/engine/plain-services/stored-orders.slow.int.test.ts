@@ -6,6 +6,7 @@ import { addListing } from "../../../packages/core/src/receivers/new-addresses.t
 import { planErasure } from "../../../packages/core/src/stores/postgres/erasure/plan-erasure.ts";
 import { runErasure } from "../../../packages/core/src/stores/postgres/erasure/run-erasure.ts";
 import { judgeStalls } from "../../../packages/core/src/stores/postgres/incidents/judge-stalls.ts";
+import { resolveOvertakenOrders } from "../../../packages/core/src/stores/postgres/incidents/resolve-orders.ts";
 import {
   claimSurvey,
   storeSurvey,
@@ -245,6 +246,33 @@ it("words a diagnosis without the package of its types, unless an observer lists
   await index();
   expect((await diagnosisOf("order-30"))?.summary).toContain("since shop.Paid");
 });
+
+it("resolves two outages at one step separately, and no order that was abandoned outside them", async () => {
+  const isLost = (no: number) => (no >= 200 && no < 220) || (no >= 400 && no < 420);
+  const abandoned = [270, 320, 470, 599];
+  const orderOf = (no: number) =>
+    ordersOf([no, 1], isLost(no) || abandoned.includes(no) ? "paid" : "paid picked", {
+      startMs: 11 * HOUR,
+    });
+  const resolve = async (subject: string) => {
+    await index();
+    await judgeStalls(sql);
+    return (await resolveOvertakenOrders(sql, { subject, actor: "ada", reason: "shipped" })).count;
+  };
+  await register();
+  await store(Array.from({ length: 599 }, (_, no) => orderOf(no)).flat());
+  expect(await resolve("order-400")).toBe(20);
+  // That the newest order is abandoned does not extend the earlier outage.
+  await store(orderOf(599));
+  expect(await resolve("order-200")).toBe(20);
+  expect((await quietAfter("paid"))?.orders.map(({ subject }) => subject)).toEqual(
+    abandoned.map((no) => `order-${no}`),
+  );
+  const { summary } = (await diagnosisOf("order-200")) ?? {};
+  expect(summary).toContain("an operator resolved");
+  expect(summary).not.toContain("quiet");
+  expect((await diagnosisOf("order-270"))?.summary).toContain("has been quiet");
+}, 60_000);
 
 it("indexes an event whose transaction commits after a later one", async () => {
   await register();

@@ -118,8 +118,8 @@ export function addSample(
     broker,
     atMs,
     last: {
-      // Keep the last totals while the management API is down. Otherwise, all earlier polls would count as new when it is back.
-      ...{ acks: earlier?.acks, polls: earlier?.polls },
+      // Keep the last total while the management API is down. Otherwise, all earlier polls would count as new when it is back.
+      polls: earlier?.polls,
       ...counts,
       ...cleared,
       atMs,

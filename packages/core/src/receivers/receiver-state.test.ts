@@ -163,6 +163,17 @@ describe("a receiver's state", () => {
     expect([isStuck(queue.state()), queue.state().stuckShare]).toEqual([false, 0]);
   });
 
+  it("does not take the acknowledgements during an outage of the management API for recent ones", () => {
+    const queue = watch();
+    const counts = { isComplete: true, hasConsumers: true };
+    queue.add({ counts: { ...counts, backlog: 0, acks: 0 } });
+    for (let no = 1; no <= 40; no += 1)
+      queue.add({ counts: { ...counts, backlog: no, isComplete: false } });
+    expect(isStuck(queue.state())).toBe(true);
+    queue.add({ counts: { ...counts, backlog: 41, acks: 80 } });
+    expect(isStuck(queue.state())).toBe(true);
+  });
+
   it("is rarely stuck, and never for ten minutes, while a healthy backlog fluctuates for a day", () => {
     for (const max of [3, 40, 2_000]) {
       const queue = watch();

@@ -58,7 +58,7 @@ export function usualText(usually: Usually): string {
   const to = count === 0 ? "" : `, to ${nextText(usually)}`;
   switch (verdict) {
     case "final":
-      return `No further event is expected, because ${final?.event} is listed in finalTypes.`;
+      return `No further event is expected, because ${final ? `${final.event} is listed in finalTypes` : "an operator resolved the order"}.`;
     case "too-few":
       if (of >= PEERS_MIN)
         return `It is older than every similar order that went on. In the last four weeks, ${share}${to}.`;

@@ -38,7 +38,7 @@ export interface Usually {
   readonly isUnconfirmed?: true;
   /** With `usual-end` and `unclear`: how long ago the oldest of the counted orders was at this point. */
   readonly oldestMs?: number;
-  /** With `final`: the subject's event that an observer lists in `finalTypes`. */
+  /** With `final`: the subject's event that an observer lists in `finalTypes`. Absent if an operator resolved the order. */
   readonly final?: TopicEvent;
 }
 

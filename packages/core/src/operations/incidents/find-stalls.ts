@@ -99,12 +99,15 @@ function warningOf(
 ): Warning | undefined {
   const { culprit, due, firstWaiting, passedAtMs = 0 } = step;
   const hasTooMany = hasTooManyWaiting(step, before?.hasTooMany ?? false);
-  const run = findQuietRun(step);
   const waiting = due.newest.filter(({ isWaiting }) => isWaiting);
   const isFlowing = culprit.stuck.length === 0 && !due.newest[0]?.isWaiting;
-  const isOvertaken = isFlowing && run !== undefined && run[1] < passedAtMs;
   const confirmed = culprit.confirmed.filter((one) => isStalledBy(one, step));
   const causes = hasTooMany ? culprit.stuck : confirmed;
+  const found = findQuietRun(step);
+  // A run that ended before the newest due orders arrived is separate from any of those that wait.
+  const isPast = found !== undefined && found[1] < (due.newest.at(-1)?.atMs ?? 0);
+  const run = isPast && (hasTooMany || causes.length > 0) ? undefined : found;
+  const isOvertaken = (isFlowing || isPast) && run !== undefined && run[1] < passedAtMs;
   if (!hasTooMany && run === undefined && causes.length === 0) return undefined;
 
   const isInQueue = causes.length > 0 && culprit.stuck.length === culprit.receivers.length;

@@ -45,7 +45,7 @@ export function hasTooManyWaiting({ share, due }: JudgedStep, wasWarning: boolea
   return share ? waiting >= limitOf(share, wasWarning) : false;
 }
 
-/** The range of arrival times from the first to the last window that has too many quiet orders, even if later orders have advanced. */
+/** The arrival times of the newest run of overlapping windows that have too many quiet orders, even if later orders have advanced. */
 export function findQuietRun({ share = 0, quietGaps }: JudgedStep): TimeRange | undefined {
   const limit = limitOf(share, false);
   const windows = quietGaps.flatMap((first, at) => {
@@ -54,7 +54,8 @@ export function findQuietRun({ share = 0, quietGaps }: JudgedStep): TimeRange | 
     const last = others[limit - 2];
     return last && size <= WINDOW ? { fromMs: first.atMs, toMs: last.atMs } : [];
   });
-  const [first, last] = [windows[0], windows.at(-1)];
+  const first = windows.findLast(({ fromMs }, at) => fromMs > (windows[at - 1]?.toMs ?? -Infinity));
+  const last = windows.at(-1);
   return first && last && [first.fromMs - 1, last.toMs + 1];
 }
 

@@ -221,7 +221,7 @@ export function readTopology(
       !COPYING_TYPES.includes(types.get(first[0]) ?? "")
     ) {
       const reason =
-        "no single exchange can give copies of its dead letters; add its source yourself";
+        "its dead letters are not imported, because no single exchange can give copies of them. To import them, which removes them from the queue, add { name, url, queue, copy: false, ...order } to deadLetterSources";
       unobserved.push({ kind: "queue", name: queue, reason });
       continue;
     }

@@ -42,6 +42,9 @@ const COUNT_WAITING = `
     SELECT FROM sagascope.observed_order WHERE step_id = $1 AND is_open AND last_at > to_timestamp($2::float8 / 1000)
     ORDER BY arrived_at DESC LIMIT $3) o`;
 
+const IS_RESOLVED = `
+  SELECT FROM sagascope.observed_order WHERE id = hashtextextended($1, 0) AND resolved_seq = last_seq`;
+
 /** The database's time, by which events are stored. */
 export async function readNow(sql: Sql): Promise<number> {
   const [row] = await sql.query<{ nowMs: number }>("read the time", NOW);
@@ -86,6 +89,8 @@ export async function compareSubject(
   const summary = await summaryAt(sql, step, nowMs);
   const usually = judgeOrder(own, summary, nowMs);
   if (usually === undefined || usually.verdict === "final") return { usually, sequence };
+  if ((await sql.query("check for a resolved order", IS_RESOLVED, [subject])).length > 0)
+    return { usually: { ...usually, verdict: "final", of: 0, next: [] }, sequence };
   const trigger = usually.next.length > 0 ? (summary.trigger ?? usually.after) : usually.after;
   const stepId = stepIdOf(step);
   const storedAtMs = Date.parse(read.lastAt);
