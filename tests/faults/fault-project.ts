@@ -10,6 +10,7 @@ import {
 import { type Behaviour, isWriteCall, readAnswer } from "../engine/simulation/behaviours.ts";
 import { describeProject, PROJECT } from "../engine/simulation/project.ts";
 import { createDice, withDescendants } from "../engine/simulation/scenario.ts";
+import { defineBooking } from "./booking-saga.ts";
 import { planFaults, REAL_TICK_MS, SCHEDULE_SECONDS, STOCKTAKE_SECONDS } from "./plan.ts";
 import type { Posts } from "./services.ts";
 
@@ -127,6 +128,7 @@ export default defineProject({
       return { ...machine, services: { ...machine.services, ...Object.fromEntries(limits) } };
     }),
     fromXState(session),
+    defineBooking((request) => post("booking", request)),
     closing,
     stocktake,
   ],

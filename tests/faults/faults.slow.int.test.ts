@@ -10,6 +10,7 @@ import { findViolations } from "../engine/simulation/oracle.ts";
 import { postgresAccess } from "../engine/simulation/postgres-access.ts";
 import { createDice } from "../engine/simulation/scenario.ts";
 import type { World } from "../engine/simulation/world.ts";
+import { startBookings } from "./bookings.ts";
 import {
   checkChangedSchedule,
   checkDestinations,
@@ -105,8 +106,10 @@ async function play({
   const traffic = await startTraffic(world, services.remote, outboxBrokerOn(deployment.pool));
   const { onCall } = deployment;
   traffic.add(HEALTHY_ORDERS);
+  const bookings = await startBookings(deployment, services.books, waves.length);
   await traffic.during(awaitEvaluation(deployment));
   const falseAlarms = onCall.messages.map(({ summary }) => `a healthy run announced: ${summary}`);
+  await traffic.during(bookings.awaitCompletion());
   const rest = async (): Promise<void> => {
     await drain(deployment, services, traffic);
     await awaitProgress(deployment, onCall.listUnannounced);
@@ -116,14 +119,17 @@ async function play({
     const dice = createDice(seed, "wave", at);
     const hold = services.hold();
     traffic.add([...orders, ...familyOrders]);
+    await bookings.beforeFault(at);
     await traffic.during(delay(dice.int(2, 5) * REAL_TICK_MS));
     const victim = await traffic.during(chooseVictim(deployment, hold));
     note(`${fault}, with most work in flight on worker ${victim.pid}`);
     if (fault === "deploy") deployedAtMs ??= Date.now();
     await INJECT[fault]({ deployment, services, traffic, dice, victim, release: hold.release });
+    await bookings.afterFault(at);
     await traffic.during(delay(dice.int(1, 3) * REAL_TICK_MS));
   }
   await traffic.finish();
+  await traffic.during(bookings.finish());
   const endMs = Date.now();
   note("the faults have stopped");
   const ofFamilies = await checkFamilies(seed, families, deployment, rest, traffic.sendReplies);
@@ -140,6 +146,7 @@ async function play({
     ...falseAlarms,
     ...ofFamilies,
     ...findViolations(reports),
+    ...(await bookings.check()),
     ...(await checkDestinations(world, deployment, services)),
     ...(await checkSchedule(deployment, services, startMs, endMs)),
     ...(await checkChangedSchedule(world, startMs, deployedAtMs ?? startMs)),

@@ -1,5 +1,5 @@
 // The providers and destinations. They run in the test's process, so no fault of a worker affects their books.
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 import http from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
@@ -10,6 +10,7 @@ import { findOrder } from "../engine/simulation/children.ts";
 import { createProviders, type Providers } from "../engine/simulation/providers.ts";
 import { createRemoteService, type RemoteService } from "../engine/simulation/remote-service.ts";
 import { type Order, type Step, stepsUpTo, TICK_MS } from "../engine/simulation/scenario.ts";
+import { type Books, openBooks, type Request } from "../engine/undo/bank/books.ts";
 import { PROBE, REAL_TICK_MS } from "./plan.ts";
 
 /**
@@ -25,6 +26,7 @@ export interface Posts {
     readonly isCompensation: boolean;
     readonly call: Partial<ServiceCall>;
   };
+  readonly booking: Request;
   readonly command: string;
   readonly relay: readonly string[];
   readonly feed: readonly string[];
@@ -41,6 +43,8 @@ export interface Services {
   readonly url: string;
   readonly providers: Providers;
   readonly remote: RemoteService;
+  /** The bank's books of the bookings that are undone. */
+  readonly books: Books;
   /** The ids of the events that each destination accepted, in the order of their first arrival. */
   readonly received: Readonly<Record<"relay" | "feed", ReadonlySet<string>>>;
   readonly closings: readonly Posts["closing"][];
@@ -71,6 +75,8 @@ export async function startServices(
   const remote = createRemoteService([orders, familyOrders], providers, Date.now);
   const received = { relay: new Set<string>(), feed: new Set<string>() };
   const closings: Posts["closing"][] = [];
+  const books = openBooks(Date.now);
+  let released: Promise<unknown> | undefined;
   let passHold: ((request: Hold["waiting"][number]) => Promise<void>) | undefined;
 
   const handlers: { [Path in keyof Posts]: (body: Posts[Path], pid: number) => Promise<unknown> } =
@@ -87,6 +93,14 @@ export async function startServices(
         ]);
         if (order.saga === PROBE) await passHold?.({ path: "call", pid });
         return behaviour;
+      },
+      async booking(request) {
+        books.requests.push({ ...request, atMs: Date.now(), hasFailed: false });
+        const id = books.apply(request);
+        // A refund is answered only after the fault has struck.
+        if (request.kind === "refund")
+          await Promise.race([released, delay(HANG_MS, undefined, { ref: false })]);
+        return id;
       },
       command: (envelope) => remote.receive({ envelope }),
       async relay(ids, pid) {
@@ -116,16 +130,20 @@ export async function startServices(
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     providers,
     remote,
+    books,
     received,
     closings,
     isDestinationDown: false,
     hold() {
       const waiting: (Hold["waiting"][number] & { resume(): void })[] = [];
       passHold = (request) => new Promise((resume) => waiting.push({ ...request, resume }));
+      const signals = new EventEmitter();
+      released = once(signals, "release");
       return {
         waiting,
         release() {
           passHold = undefined;
+          signals.emit("release");
           for (const { resume } of waiting) resume();
         },
       };

@@ -24,6 +24,16 @@ describe("undos and refunds by hand in memory", { timeout: 900_000 }, () => {
     expect([...unmet]).toEqual([]);
   });
 
+  it.for(["step", "forEach", "child"] as const)(
+    "an undo is refused once the bank has forgotten a key, although the saga completed later (%s)",
+    async (stage) => {
+      // The saga completes after five hours, and is undone 20 hours after that.
+      const scenario = scriptOrder([stage, "payment"], { 0: ["start"], 8: ["pay"], 16: ["undo"] });
+      const { acts } = await check(scenario, await openInMemory());
+      expect(acts).toMatchObject([{ kind: "undo", answer: "refused" }]);
+    },
+  );
+
   it("the judge finds the second refund of an engine that accepts a record and stores nothing", async () => {
     const installation = await openInMemory();
     const request: Backend["request"] = (command) =>
