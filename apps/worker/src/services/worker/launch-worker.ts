@@ -16,7 +16,8 @@ import { runEngine, type WorkerContext } from "./run-engine.ts";
 
 const RETRY_MS = 1_000;
 const CLOSE_BROKERS_MS = 5_000;
-const LOCK_TIMEOUT_SQLSTATE = "55P03";
+/** The lock timeout and the idle-in-transaction timeout. A busy database or machine causes them, and no wrong configuration. */
+const TIMEOUT_SQLSTATES: readonly unknown[] = ["55P03", "25P03"];
 
 /**
  * How many workers and `runOnce` calls in this process are using each broker. They may overlap, so only the last user
@@ -86,7 +87,7 @@ export function launchWorker(launch: WorkerLaunch): LaunchedWorker {
         if (signal.aborted) return;
         if (error instanceof ReleaseTooOldError) throw error;
         if (error instanceof SagascopeError && error.fault !== "infrastructure") throw error;
-        if (!hasStarted && sqlStateOf(error) !== LOCK_TIMEOUT_SQLSTATE) throw error;
+        if (!hasStarted && !TIMEOUT_SQLSTATES.includes(sqlStateOf(error))) throw error;
         logger.warn("PostgreSQL is not ready; retrying", { error });
         await delay(RETRY_MS);
       }

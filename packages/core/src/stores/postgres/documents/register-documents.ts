@@ -1,6 +1,7 @@
-import { documentRecord } from "../../../asyncapi/document-record.ts";
+import { type DocumentRecord, documentRecord } from "../../../asyncapi/document-record.ts";
 import type { Chart } from "../../../charts/chart.ts";
 import { parseChart } from "../../../charts/parse-chart.ts";
+import type { JsonObject } from "../../../kernel/json.ts";
 import type { ChartRecord } from "../../../ports/records.ts";
 import { machineIdOf, type Project } from "../../../projects/define-project.ts";
 import { machineDocumentOf, systemDocumentOf } from "../../../projects/project-documents.ts";
@@ -10,17 +11,46 @@ import { writeDocument } from "./write-document.ts";
 
 const LIST_KEYS = `SELECT name, key_from AS "keyFrom" FROM sagascope.topic WHERE key_from IS NOT NULL`;
 
+/** The documents of a project's current charts. */
+export interface BuiltDocuments {
+  /** The project, with the topic keys that the documents describe. */
+  readonly project: Project;
+  /** In the order of the project's machines. */
+  readonly machines: readonly JsonObject[];
+  readonly system: DocumentRecord;
+}
+
+/** Call this outside a transaction. A large project takes seconds, and PostgreSQL ends a transaction that is idle for long. */
+export async function buildDocuments(sql: Sql, declared: Project): Promise<BuiltDocuments> {
+  return documentsOf(await withStoredKeys(sql, declared));
+}
+
+function documentsOf(project: Project): BuiltDocuments {
+  return {
+    project,
+    machines: project.machines.map((machine) => machineDocumentOf(project, machine)),
+    system: documentRecord("system", project.name, systemDocumentOf(project)),
+  };
+}
+
 /**
  * Store a project's documents: one for each machine's current chart, one for the whole system, and one for each older
  * chart version that has none yet, using the current routes.
+ *
+ * @param built - used unless a topic's key has changed since
  */
 export async function registerDocuments(
   sql: Sql,
   declared: Project,
   charts: readonly ChartRecord[],
+  built: BuiltDocuments,
 ): Promise<void> {
   const project = await withStoredKeys(sql, declared);
-  for (const machine of project.machines) {
+  const hasSameKeys = project.topics.every(
+    ({ keyFrom }, at) => keyFrom === built.project.topics[at]?.keyFrom,
+  );
+  const { machines, system } = hasSameKeys ? built : documentsOf(project);
+  for (const [at, machine] of project.machines.entries()) {
     const machineId = machineIdOf(machine);
     const facts = { project: project.name, isHidden: machine.document?.isHidden ?? false };
     const current = charts.find((record) => record.machineId === machineId);
@@ -31,11 +61,9 @@ export async function registerDocuments(
       const record = documentRecord("machine", machineId, document, older.id);
       await writeDocument(sql, record, { ...facts, isCurrent: false });
     }
-    const document = machineDocumentOf(project, machine);
-    const record = documentRecord("machine", machineId, document, current?.id);
+    const record = documentRecord("machine", machineId, machines[at] as JsonObject, current?.id);
     await writeDocument(sql, record, { ...facts, isCurrent: true });
   }
-  const system = documentRecord("system", project.name, systemDocumentOf(project));
   await writeDocument(sql, system, { project: project.name, isCurrent: true });
 }
 

@@ -12,7 +12,7 @@ import type { MachineDefinition } from "../../../projects/project.ts";
 import { projectOfShare } from "../../../projects/project-of-share.ts";
 import { revisionHashOf } from "../../../projects/revision-hash.ts";
 import { stepsThatMayRemain } from "../../../sagas/saga-model.ts";
-import { registerDocuments } from "../documents/register-documents.ts";
+import { buildDocuments, registerDocuments } from "../documents/register-documents.ts";
 import { findMissingFeedStarts } from "../feeds/find-missing-starts.ts";
 import { registerFeeds } from "../feeds/register-feeds.ts";
 import { storeChartTraits } from "../instances/chart-traits.ts";
@@ -83,13 +83,14 @@ export async function registerProject(
 }
 
 /** Like {@link registerProject}, but also takes a revision lease for `holder` in the same transaction. */
-export function registerRevision(
+export async function registerRevision(
   pool: SqlPool,
   project: Project,
   lease: { readonly holder?: string; readonly rollbackMs: number; readonly isReconnect?: boolean },
 ): Promise<{ readonly charts: readonly ChartRecord[]; readonly isCurrent: boolean }> {
+  const revision = { project: project.name, hash: revisionHashOf(project) };
+  const documents = await buildDocuments(pool, project);
   return pool.transaction("register project", async (sql) => {
-    const revision = { project: project.name, hash: revisionHashOf(project) };
     await lockRegistry(sql);
     await claimSchema(pool, sql, project.name);
     await sql.query("register shards", INSERT_SHARDS, [project.name, SHARDS]);
@@ -116,7 +117,7 @@ export function registerRevision(
       if (refusal !== undefined) throw refusal;
       await registerFeeds(sql, project);
       await registerSchedules(sql, own);
-      await registerDocuments(sql, project, charts);
+      await registerDocuments(sql, project, charts, documents);
       await setCurrentRevision(sql, revision);
     }
     return { charts, isCurrent };
