@@ -34,6 +34,19 @@ describe("undos and refunds by hand in memory", { timeout: 900_000 }, () => {
     },
   );
 
+  it.for(["step", "forEach", "payment", "child"] as const)(
+    "a saga that is undone, rewound to its completion and undone again refunds once (%s)",
+    async (stage) => {
+      const scenario = scriptOrder([stage], {
+        ...{ 0: ["start"], 1: ["pay"], 2: ["undo"], 3: ["rewindToCompleted"] },
+        ...{ 4: ["undo"], 5: ["forcedUndo"] },
+      });
+      const { acts } = await check(scenario, await openInMemory());
+      const refused = { answer: "refused", message: expect.stringContaining("compensated before") };
+      expect(acts).toMatchObject([{ answer: "taken" }, { answer: "taken" }, refused, refused]);
+    },
+  );
+
   it("the judge finds the second refund of an engine that accepts a record and stores nothing", async () => {
     const installation = await openInMemory();
     const request: Backend["request"] = (command) =>

@@ -79,6 +79,7 @@ export async function play(scenario: Scenario, installation: Installation): Prom
   const letters = new Map<string, SeenLetter & Letter>();
   const statuses = new Map<string, string | undefined>();
   const completedMs = new Map<string, number>();
+  const completedRevisions = new Map<string, number | undefined>();
   const running = new Set<Order>();
   let open: readonly (SeenLetter & Letter)[] = [];
   let turnMs = 0;
@@ -175,8 +176,12 @@ export async function play(scenario: Scenario, installation: Installation): Prom
       return letter && repair(desk, letter);
     }
     if (status !== "cancelled") return;
+    if (move === "rewindToCompleted") {
+      const revision = completedRevisions.get(subject);
+      return revision && desk.act({ kind: "rewind", revision });
+    }
     if (move === "rewind") {
-      // The operator heeds a warning that a step would be taken for paid, or be refunded again.
+      // A saga that runs again may fail or be cancelled, so the operator heeds a warning that a step could be refunded again.
       const action = { kind: move, revision: dice.pick([1, 1, dice.int(2, 9)]) };
       const { result } = await run({
         kind: "instance",
@@ -224,8 +229,16 @@ export async function play(scenario: Scenario, installation: Installation): Prom
       statuses.set(subject, state?.shownStatus);
       if (state?.status === "active") running.add(order);
       else running.delete(order);
-      if (state?.shownStatus === "completed" && !completedMs.has(subject))
+      if (state?.shownStatus === "completed" && !completedMs.has(subject)) {
         completedMs.set(subject, nowMs());
+        if ([...order.moves.values()].flat().includes("rewindToCompleted")) {
+          const { instances } = await backend.diagnose(subject);
+          completedRevisions.set(
+            subject,
+            instances.find((one) => one.subject === subject)?.revision,
+          );
+        }
+      }
     }
   };
 

@@ -54,7 +54,9 @@ export type Move =
   | "restart"
   | "resume"
   | "rewind"
-  | "replay";
+  | "replay"
+  /** Rewind a saga that has been undone to its completion, whatever the dry run warns of. */
+  | "rewindToCompleted";
 
 export interface Order {
   readonly subject: string;
@@ -98,7 +100,11 @@ const MOVES: readonly (readonly Move[])[] = [
 const LATER_MOVES: readonly (readonly Move[])[] = [
   ...MOVES,
   ...times(4, (): readonly Move[] => ["repair"]),
-  ...(["restart", "resume", "rewind", "replay"] as const).flatMap((move) => [[move], [move]]),
+  ...(["restart", "resume"] as const).flatMap((move) => [[move], [move]]),
+  ["rewind"],
+  ["rewindToCompleted"],
+  ["replay"],
+  ["replay"],
 ];
 
 export function drawScenario(seed: number, sagaCount: number, orderCount: number): Scenario {

@@ -6,6 +6,7 @@ import {
   whyTooLate,
 } from "../../instances/cancel-saga.ts";
 import { exactDurationText } from "../../kernel/time-units.ts";
+import { wasCompensatedBefore } from "../../ledger/compensated-before.ts";
 import { progressOf } from "../../ledger/entries/saga-progress.ts";
 import { keyFactsOfCall } from "../../ledger/key-facts.ts";
 import { remainsInEffect } from "../../ledger/ledger-standing.ts";
@@ -44,8 +45,8 @@ interface SagaCode {
 /** Everything that {@link decideUndo} needs to know. */
 export interface UndoFacts extends UndoMember {
   readonly ledger: readonly LedgerEntry[];
-  /** Its own calls, which give the age of each key. */
-  readonly calls: readonly Pick<PastCall, "idempotencyKey" | "ageMs">[];
+  /** Its own calls, which give the age of each key and the compensations of its waits. */
+  readonly calls: readonly PastCall[];
   /** The time since the saga ended; 0 while it runs. */
   readonly finishedMsAgo: number;
   /** Its topmost ancestor, if it is a child saga. */
@@ -129,7 +130,7 @@ function isRollingBack({ instance: { phase, states, snapshot }, code }: UndoMemb
 }
 
 /**
- * Search a saga and the children that it would compensate for an effect that would remain.
+ * Search a saga and the children that it would compensate for an effect that would remain, or be compensated twice.
  *
  * @param path - the steps that lead to this saga from the one that is undone
  * @returns the refusal, or else the keys that the compensations refer to
@@ -149,6 +150,13 @@ function findObstacle(
     return refusal(
       "pivot",
       `the pivot ${quote(pivot.name)} has begun, so the saga only goes forward`,
+    );
+  const calls = path.length === 0 ? facts.calls : [];
+  const repeated = ledger.find((entry) => wasCompensatedBefore(saga, instance, calls, entry));
+  if (repeated)
+    return refusal(
+      "step",
+      `step ${quote(repeated.step)} has been, or may have been, compensated before, and an undo could compensate it twice`,
     );
   const stepKeys: StepKey[] = [];
   for (const entry of ledger) {
