@@ -1,17 +1,21 @@
-// The parts of an undo that only the PostgreSQL stores have: transactions, retention, the deploy check and the counters.
+// The parts of an undo that only the PostgreSQL stores have: transactions, retention, erasure, the deploy check and the counters.
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { DAY_MS } from "../../../packages/core/src/kernel/time-units.ts";
 import { checkDeploy } from "../../../packages/core/src/operations/deploy/check-deploy.ts";
 import { preparePreview } from "../../../packages/core/src/operations/preview/prepare-preview.ts";
 import { previewHistory } from "../../../packages/core/src/operations/preview/preview-history.ts";
+import { RETAINED } from "../../../packages/core/src/ports/retention.ts";
 import { defineProject } from "../../../packages/core/src/projects/define-project.ts";
 import { defineSaga } from "../../../packages/core/src/sagas/define-saga.ts";
 import { readTotals } from "../../../packages/core/src/stores/postgres/counts/read-counts.ts";
+import { planErasure } from "../../../packages/core/src/stores/postgres/erasure/plan-erasure.ts";
+import { runErasure } from "../../../packages/core/src/stores/postgres/erasure/run-erasure.ts";
 import { postgresPreviewSource } from "../../../packages/core/src/stores/postgres/preview/postgres-preview-source.ts";
 import { listVersionsToCompensate } from "../../../packages/core/src/stores/postgres/projects/list-versions-in-use.ts";
 import { purge } from "../../../packages/core/src/stores/postgres/retention/purge.ts";
 import { fromPgPool } from "../../../packages/core/src/stores/postgres/sql.ts";
+import { tablesMentioning } from "../../../packages/core/src/testing/fixtures/postgres/tables-mentioning.ts";
 import { openOnPostgres } from "../events/postgres-installation.ts";
 import type { PostgresBackend } from "../simulation/postgres-backend.ts";
 import { type Agency, createSuppliers, openAgency } from "./agency.ts";
@@ -87,4 +91,34 @@ it("within a declared window, retention keeps a saga and its children, and a dep
   await agency.pass(2 * DAY_MS);
   expect(await unprotected()).toEqual([]);
   expect(await remaining()).toEqual([]);
+});
+
+it("a record by hand outlasts every purge while its saga exists, and an erasure removes its reason", async () => {
+  const { calls, undoable } = createSuppliers();
+  const sql = fromPgPool(pool());
+  const saga = defineSaga("refunded", { undoWithinMs: 90 * DAY_MS })
+    .step("hotel", undoable("hotel"))
+    .step("charge", undoable("charge"))
+    .machine();
+  const trip = await agency.book(saga);
+  const reason = "paid back to Grace Hopper at the desk";
+  await installation.backend.request({
+    ...{ project: "shop", actor: "operator", reason, dryRun: false, kind: "instance" },
+    target: { machineId: trip.id, subject: trip.id },
+    action: { kind: "record", entry: "charge", answer: "undone" },
+  });
+  await agency.pass();
+  expect(await tablesMentioning(pool(), reason)).toContain("operator_command");
+
+  await agency.pass(60 * DAY_MS);
+  await installation.backend.purgeLetters();
+  await purge(sql, Object.fromEntries(RETAINED.map((what) => [what, DAY_MS])));
+  expect(await tablesMentioning(pool(), reason)).not.toContain("operator_command");
+  expect((await trip.get())?.ledger?.[1]).toMatchObject({ answer: "undone", recorded: { reason } });
+  expect(await trip.undo()).toBe("taken");
+  expect(calls).toEqual(["hotel", "charge", "undo hotel"]);
+
+  const { id, hash } = await planErasure(sql, { subjects: [trip.id], actor: "operator" });
+  await runErasure(sql, { id, hash, actor: "operator", reason: "the customer asked" });
+  expect(await tablesMentioning(pool(), reason)).toEqual([]);
 });
