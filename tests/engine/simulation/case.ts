@@ -134,7 +134,7 @@ export function rowOf({ ledger, context }: Case, { id, step }: Entry): LedgerEnt
   );
 }
 
-export function nameOfRow({ step, item }: LedgerEntry): string {
+export function nameOfRow({ step, item }: Pick<LedgerEntry, "step" | "item">): string {
   return item === undefined ? step : `${step}[${item}]`;
 }
 

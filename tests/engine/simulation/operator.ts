@@ -10,7 +10,7 @@ import { type Letter, type Report, readReports, sendMessage, type World } from "
  * compensation or unknown outcome, and on a busy machine a repair can time out.
  */
 const PASSES_MAX = 20;
-const COMMAND = {
+export const COMMAND = {
   project: PROJECT,
   actor: "operator",
   reason: "checked with the provider",

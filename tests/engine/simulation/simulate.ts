@@ -6,6 +6,7 @@ import { withSomeHandOvers } from "./hand-over.ts";
 import { playOperator, type Reports, repair, retryNow } from "./operator.ts";
 import { PROJECT, type Release } from "./project.ts";
 import type { Request } from "./providers.ts";
+import { type Records, recordLeftEffects } from "./record-effects.ts";
 import { DELAY_TICKS_MAX, type Scenario, TICK_MS } from "./scenario.ts";
 import { findClaimViolations, sendClaim } from "./stray-events.ts";
 import { type Undos, undoCompletedOrders } from "./undo-orders.ts";
@@ -41,6 +42,8 @@ export interface Run extends Reports {
   readonly healthyTicks: readonly number[];
   /** Continue the simulation by undoing the completed orders. This appends to `requests` and `log`, so check the run first. */
   undoCompleted(): Promise<Undos>;
+  /** Undo the remaining effects by hand, and record that. */
+  recordLeftEffects(): Promise<Records>;
 }
 
 /**
@@ -132,6 +135,7 @@ export async function simulate(
     published,
     healthyTicks,
     handOvers,
+    recordLeftEffects: () => recordLeftEffects(world, () => playUntilRest(DELAY_TICKS_MAX + 1)),
     undoCompleted: () => undoCompletedOrders(world, () => playUntilRest(DELAY_TICKS_MAX + 1)),
     claimViolations: claimViolations ?? [],
     requests: providers.requests,

@@ -33,7 +33,7 @@ const SITUATIONS = [
   ...["applied", "undone", "resolved"].map((what) => `ledger declared ${what}`),
   ...["read-only assumed", "cancellation too late", "earlier attempt after the compensation"],
   ...["restart processed", "restart refused", "hidden effect adopted by a restart"],
-  ...["retry processed", "retry refused", "order undone", "undo refused"],
+  ...["retry processed", "retry refused", "order undone", "undo refused", "effect recorded"],
   ...["purged", "unknown_outcome kept by a purge"],
   ...["paused", "too_late", "pivot abandoned", "request sent again"],
   ...["continued after timeout", "continued after unknown"],
@@ -92,6 +92,9 @@ export function simulationContract(
           expect(violations).toEqual([]);
           if (undone > 0) occurred.add("order undone");
           if (refused > 0) occurred.add("undo refused");
+          const records = await run.recordLeftEffects();
+          expect(records.violations).toEqual([]);
+          if (records.recorded > 0) occurred.add("effect recorded");
         }),
         { numRuns: scenarios },
       );
