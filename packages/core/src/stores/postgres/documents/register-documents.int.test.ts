@@ -93,4 +93,15 @@ describe("a project's AsyncAPI documents", () => {
     await register(chartOf("2", ["PAY"]));
     expect((await versions()).map(([version]) => version)).toEqual(["2", "1"]);
   });
+
+  it("describe a topic's key as the same registration has changed it", async () => {
+    const sql = fromPgPool(database.pool);
+    for (const field of ["tillNumber", "drawerNumber"]) {
+      const topics = [{ name: "commands", keyFrom: `/data/${field}` }, "events"];
+      await register(chartOf("2", ["PAY"]), { topics });
+      const [latest] = await listDocumentVersions(sql, "machine", "till", 1);
+      const found = await findDocument(sql, "machine", "till", latest?.id);
+      expect(JSON.stringify(found?.document)).toContain(field);
+    }
+  });
 });
