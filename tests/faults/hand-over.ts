@@ -1,7 +1,7 @@
 // Starts and results that go through an application's own worker.
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import type { Client } from "../../packages/core/src/client/client.ts";
+import type { Client, InstanceState } from "../../packages/core/src/client/client.ts";
 import { idOfMachine } from "../../packages/core/src/client/requests.ts";
 import type { Answer, StartRequest } from "./application.ts";
 import type { Deployment } from "./deployment.ts";
@@ -48,10 +48,16 @@ export async function checkHandOver(
   for (const answer of answersOf(deployment)) {
     const state = await client.get(answer.machineId, answer.subject);
     if (state === undefined) violations.push(`the confirmed start of ${answer.subject} was lost`);
-    else if (answer.kind === "result" && !isDeepStrictEqual(state.output, answer.output))
+    else if (answer.kind === "result" && !isDeepStrictEqual(resultOf(state), answer.output))
       violations.push(`the application received a result of ${answer.subject} that is not stored`);
   }
   return violations;
+}
+
+/** A saga that was undone after it completed has no output any more, but keeps the results that were its output. */
+function resultOf({ output, context }: InstanceState): unknown {
+  const { cancellation, results } = Object(context);
+  return cancellation?.wasCompleted ? results : output;
 }
 
 function answersOf({ workers }: Deployment): readonly Answer[] {
