@@ -41,7 +41,11 @@ const takesInput = (name: string) => {
   return !(field.disabled || field.readOnly);
 };
 /** Files whose native form fields are never server-rendered, because they open only on user action. */
-const CLIENT_ONLY_FILES = ["shell/palette/palette.tsx", "instance/actions/action-fields.tsx"];
+const CLIENT_ONLY_FILES = [
+  "shell/palette/palette.tsx",
+  "instance/actions/action-fields.tsx",
+  "dead-letters/components/cause-assignee-and-notes.tsx",
+];
 /** The source files in a folder that contain a native form field. */
 function withFields(folder: string): readonly string[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" })

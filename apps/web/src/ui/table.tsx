@@ -18,7 +18,8 @@ export function Table(props: {
 /** A table that scrolls sideways if it is wider than its card. */
 export function ScrollingTable(props: { readonly caption: string; readonly children: ReactNode }) {
   return (
-    <div className="overflow-x-auto">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll a table that has no links
+    <div tabIndex={0} className="overflow-x-auto -outline-offset-2">
       <Table {...props} />
     </div>
   );
