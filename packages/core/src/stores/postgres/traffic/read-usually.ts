@@ -89,7 +89,7 @@ export async function compareSubject(
   const summary = await summaryAt(sql, step, nowMs);
   const usually = judgeOrder(own, summary, nowMs);
   if (usually === undefined || usually.verdict === "final") return { usually, sequence };
-  if ((await sql.query("check for a resolved order", IS_RESOLVED, [subject])).length > 0)
+  if ((await sql.query("find a resolved order", IS_RESOLVED, [subject])).length > 0)
     return { usually: { ...usually, verdict: "final", of: 0, next: [] }, sequence };
   const trigger = usually.next.length > 0 ? (summary.trigger ?? usually.after) : usually.after;
   const stepId = stepIdOf(step);
