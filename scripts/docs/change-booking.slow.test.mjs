@@ -1,4 +1,4 @@
-// The recipe "Change a booking" of docs/how-to/saga-recipes.md, as printed, against a bank that keeps its own books.
+// The recipe "Change a booking" of docs/how-to/cancel-an-order.md, as printed, against a bank that keeps its own books.
 import { readFileSync } from "node:fs";
 import { transformSync } from "esbuild";
 import { describe, expect, it } from "vitest";
@@ -11,7 +11,7 @@ import { PROJECT } from "../../tests/engine/simulation/project.ts";
 import { times } from "../../tests/engine/simulation/scenario.ts";
 import { fromRoot } from "../steps/paths.mjs";
 
-const page = readFileSync(fromRoot("docs/how-to/saga-recipes.md"), "utf8");
+const page = readFileSync(fromRoot("docs/how-to/cancel-an-order.md"), "utf8");
 const source = page.split('title="change-booking.ts"\n')[1].split("```")[0];
 const { code } = transformSync(source, { loader: "ts", format: "cjs" });
 

@@ -27,12 +27,12 @@ const GUIDANCE = {
   idempotency_mismatch:
     "The first event was processed, and this one was not. If you need both, have the producer send this one with a new id, or a new key if you set `dedupKey`. Then resolve the dead letter.",
   causation_depth:
-    "Machines are probably answering each other's events in a cycle. [Trace the conversation](../how-to/find-instances.md#trace-a-conversation) and break the cycle, then resolve the dead letter.",
+    "Machines are probably answering each other's events in a cycle. [Trace the conversation](../how-to/repair-a-saga.md#trace-a-conversation) and break the cycle, then resolve the dead letter.",
   missing_machine: "Deploy a project that has the machine, then replay.",
   missed_runs:
-    "Replay to start them, or resolve if a later run has done their work. To decide in advance, set the schedule's [`missed`](../how-to/schedule-events.md#recurring-schedules).",
+    "Replay to start them, or resolve if a later run has done their work. To decide in advance, set the schedule's [`missed`](../how-to/use-the-client.md#recurring-schedules).",
   possible_duplicate:
-    "Resolve it if the producer sent it once, and replay it if twice. To avoid these, set a message id or [`idFrom`](../how-to/use-existing-queues.md#plain-json).",
+    "Resolve it if the producer sent it once, and replay it if twice. To avoid these, set a message id or [`idFrom`](../how-to/use-a-broker.md#plain-json).",
   imported:
     "Fix that service, then [replay the message](../how-to/dead-letter-sources.md#replay) to its broker.",
   instance_done:
@@ -42,13 +42,13 @@ const GUIDANCE = {
   too_late:
     "A saga had completed or passed its [point of no return](../how-to/handle-saga-failures.md#the-point-of-no-return), or an instance that is not a saga had ended. Handle the request another way, for example as a return.",
   unused_event:
-    "It came [late, or far too early](project.md#early-late-and-repeated-events). If the instance can still reach a state that takes it, replay it in that state. Otherwise handle it manually, for example by refunding a payment, before you resolve it. If the instance should not have moved on, [rewind it](../how-to/manage-instances.md#rewind) and replay.",
+    "It came [late, or far too early](project.md#early-late-and-repeated-events). If the instance can still reach a state that takes it, replay it in that state. Otherwise handle it manually, for example by refunding a payment, before you resolve it. If the instance should not have moved on, [rewind it](../how-to/repair-a-saga.md#other-actions) and replay.",
   unknown_outcome:
     "Check the downstream service first. A replay runs the step's compensation, and does not retry the call. Otherwise, and always for a [machine's call](late-answers.md#a-machines-abandoned-call), resolve it with an [answer](ledger.md#answers). See [how to settle an unknown outcome](../how-to/repair-a-saga.md#outcome-unknown).",
   unstorable_result:
-    "[Skip the call](../how-to/manage-instances.md#skip) and supply its result. A replay calls the service again with the same key.",
+    "[Skip the call](../how-to/repair-a-saga.md#other-causes) and supply its result. A replay calls the service again with the same key.",
   dead_letter_state:
-    "Fix the cause, then [resume the instance](../how-to/manage-instances.md#resume), or [repair its failed compensation](../how-to/repair-a-saga.md#failed).",
+    "Fix the cause, then [resume the instance](../how-to/repair-a-saga.md#a-paused-step), or [repair its failed compensation](../how-to/repair-a-saga.md#failed).",
   paused:
     "Fix the cause, then replay, which repeats the step with the same key. You can also [skip the step or cancel the saga](../how-to/repair-a-saga.md#stuck).",
 };

@@ -110,11 +110,11 @@ async function publishInOutage(project: sagascope.Project) {
 
 it("covers every relay that the docs print", () => {
   expect(printed.map(({ page }) => page)).toEqual([
-    "project-relays",
+    "feeds",
     "transactional-outbox",
     "transactional-outbox",
     "use-a-broker",
-    "use-existing-queues",
+    "use-a-broker",
   ]);
 });
 
@@ -170,7 +170,7 @@ describe("ten minutes of outage lose and reorder nothing", () => {
     "in the project relay, whose destination gives %s",
     async (...outage) => {
       const crm = await startDestination(outage);
-      const [source = ""] = samplesOf("project-relays");
+      const [source = ""] = samplesOf("feeds");
       const engine = await publishInOutage(
         await run(source.replace("https://crm.example", crm.url), {}),
       );
@@ -181,8 +181,8 @@ describe("ten minutes of outage lose and reorder nothing", () => {
   );
 
   // The brokers' contract tests cover their reconnection.
-  it.each(["use-a-broker", "use-existing-queues"])("in the relay of %s", async (page) => {
-    const [source = ""] = samplesOf(page);
+  it.each([0, 1])("in relay %i of the broker guide", async (index) => {
+    const source = samplesOf("use-a-broker")[index] ?? "";
     const down = source.replace(/127\.0\.0\.1(:\d+)?/, `127.0.0.1:${await freePort()}`);
     const project: sagascope.Project = await run(down, {});
     onTestFinished(() => project.intakes[0]?.broker.close());

@@ -10,13 +10,15 @@ const MODULES = { sagascope, "sagascope/brokers": brokers };
 const env = { PARTNER_SECRET: `whsec_${Buffer.alloc(32).toString("base64")}` };
 
 // A project that type-checks can still be refused, for example for a topic that it does not declare.
-it.each(["choreography", "feeds", "project-relays", "use-a-broker"])(
-  "the project that the guide %s begins with can be loaded",
-  (guide) => {
-    const [sample] = findSamples(readFileSync(fromRoot(`docs/how-to/${guide}.md`), "utf8"));
-    const { code } = transformSync(sample.code, { loader: "ts", format: "cjs" });
-    const module = {};
-    new Function("module", "require", "process", code)(module, (name) => MODULES[name], { env });
-    expect(module.exports.default.name).toBe("shop");
-  },
-);
+it.each([
+  ["choreography", 0],
+  ["feeds", 0],
+  ["feeds", 1],
+  ["use-a-broker", 0],
+])("the project in the guide %s, sample %i, can be loaded", (guide, index) => {
+  const sample = findSamples(readFileSync(fromRoot(`docs/how-to/${guide}.md`), "utf8"))[index];
+  const { code } = transformSync(sample.code, { loader: "ts", format: "cjs" });
+  const module = {};
+  new Function("module", "require", "process", code)(module, (name) => MODULES[name], { env });
+  expect(module.exports.default.name).toBe("shop");
+});

@@ -1,4 +1,4 @@
-// What docs/how-to/backup-and-restore.md says about lost events and repeated calls, shown with the payment guide's shop.
+// What docs/how-to/upgrade.md says about lost events and repeated calls, shown with the payment guide's shop.
 // An engine runs only while a test advances it, so whatever is sent before that is sent before the workers start.
 import { describe, expect, it } from "vitest";
 import { fromPromise, setup } from "xstate";

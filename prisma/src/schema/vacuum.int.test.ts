@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { createTestDatabase, type TestDatabase } from "@sagascope/core/internal/testing";
 import { afterAll, beforeAll, expect, it } from "vitest";
 
-const PAGE = new URL("../../../docs/how-to/size-a-deployment.md", import.meta.url);
+const PAGE = new URL("../../../docs/how-to/deploy.md", import.meta.url);
 
 let database: TestDatabase;
 beforeAll(async () => {

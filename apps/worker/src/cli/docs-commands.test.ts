@@ -32,14 +32,15 @@ describe("commands in the documentation", () => {
   });
 
   it("include those in the troubleshooting table, which gives a cause and a fix for each symptom [OPS-08]", () => {
-    const rows = read("docs/how-to/troubleshooting.md")
+    const [, section = ""] = read("docs/how-to/handle-an-incident.md").split("## Troubleshooting");
+    const rows = section
       .split("\n")
       .filter((line) => line.startsWith("| "))
       .slice(2)
       .map((line) => line.split(" | ").map((cell) => cell.replaceAll(/^\|\s*|\s*\|$/g, "")));
     expect(rows.length).toBeGreaterThan(8);
     expect(rows.filter((row) => row.length !== 3 || row.some((cell) => cell === ""))).toEqual([]);
-    const commands = commandsIn(read("docs/how-to/troubleshooting.md"));
+    const commands = commandsIn(section);
     expect(new Set(commands)).toEqual(
       new Set([
         ...["dev", "outbox stats", "migrate", "instances migrate", "feeds list", "dlq groups"],

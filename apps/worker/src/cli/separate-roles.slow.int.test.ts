@@ -15,7 +15,7 @@ import { runHere } from "./testing/run-here.ts";
 const ROLES = ["owner", "worker", "operator", "administrator"] as const;
 type Role = (typeof ROLES)[number];
 
-const GUIDE = new URL("../../../../docs/how-to/managed-postgresql.md", import.meta.url);
+const GUIDE = new URL("../../../../docs/how-to/deploy.md", import.meta.url);
 const [CREATE_OWNER = "", CREATE_MEMBER = ""] =
   readFileSync(GUIDE, "utf8").match(/(?<=```sql\n)[^`]+/g) ?? [];
 

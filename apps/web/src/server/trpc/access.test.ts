@@ -361,7 +361,7 @@ function referencePage(): string {
     "| `unmasked` | with `client`: the client API returns contexts and results unmasked, while the token's creator has `unseal` |",
     "| `metrics` | the metrics endpoint and nothing else |",
     "",
-    "A token can be [limited](../how-to/secure-the-console.md#limit-a-token-to-machines-or-topics): `ingest` to topics, and `client`, `read` and `operate` to machines.",
+    "A token can be [limited](../how-to/secure-the-console.md#api-tokens): `ingest` to topics, and `client`, `read` and `operate` to machines.",
     "",
     "## HTTP routes",
     "",

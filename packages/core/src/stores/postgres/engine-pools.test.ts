@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { openEnginePools } from "./engine-pools.ts";
 
-const PAGE = new URL("../../../../../docs/how-to/size-a-deployment.md", import.meta.url);
+const PAGE = new URL("../../../../../docs/how-to/deploy.md", import.meta.url);
 
 it("a worker's pools and listener use as many connections as the sizing guide states [OPS-07]", async () => {
   const pools = openEnginePools("postgresql://nobody@nowhere.invalid/none", () => undefined);
