@@ -5,16 +5,12 @@ import { CANCEL_EVENT, isCancelOrUndo, UNDO_EVENT } from "../envelope/event-name
 import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { valueAt } from "../kernel/json-pointer.ts";
 import { cancellingMachineOf } from "../sagas/cancelling-machine.ts";
-import {
-  isIrreversible,
-  type ModelStep,
-  type SagaModel,
-  sagaOfMachine,
-} from "../sagas/saga-model.ts";
+import { isIrreversible, type SagaModel, sagaOfMachine } from "../sagas/saga-model.ts";
 import { SAGA_STATES } from "../sagas/saga-names.ts";
 import {
   activeStageOf,
   hasAcceptedUndo,
+  hasResult,
   hasRolledBack,
   isStepState,
   isUndoneAfterCompletion,
@@ -60,7 +56,7 @@ export function whyTooLate(
   if (saga.pivot && hasPassedPivot(saga, snapshot))
     return `the saga has passed its pivot '${saga.pivot.name}', so it only goes forward`;
   if ((snapshot as JsonObject).value !== SAGA_STATES.completed) return undefined;
-  const done = saga.steps.filter((one) => hasResult(snapshot, one));
+  const done = saga.steps.filter((one) => hasResult(snapshot, one.name));
   const last = done.at(-1);
   const kept = done.find(
     (one) =>
@@ -76,12 +72,7 @@ export function hasPassedPivot({ pivot, steps }: SagaModel, snapshot: JsonValue)
   const stage = activeStageOf((snapshot as JsonObject).value);
   // A migration can put a saga after the pivot without the pivot's result.
   const isBeyond = steps.some((one) => one.isAfterPivot && (one.group ?? one.name) === stage);
-  return pivot !== undefined && (isBeyond || hasResult(snapshot, pivot));
-}
-
-function hasResult(snapshot: JsonValue, { name }: ModelStep): boolean {
-  const results = valueAt((snapshot as JsonObject).context, "/results");
-  return isJsonObject(results) && Object.hasOwn(results, name);
+  return pivot !== undefined && (isBeyond || hasResult(snapshot, pivot.name));
 }
 
 /** Whether the success of a running step would pass the pivot or complete the saga, in spite of its cancellation. */

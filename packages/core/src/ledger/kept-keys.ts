@@ -3,10 +3,11 @@
 import type { JsonValue } from "../kernel/json.ts";
 import type { LedgerEntry } from "../ports/ledger-entry.ts";
 import type { SagaRecords } from "../ports/records.ts";
-import { findStepCall, hasResult, type KeptKey, type SagaRun } from "../ports/saga-snapshot.ts";
+import { findStepCall, type KeptKey, type SagaRun } from "../ports/saga-snapshot.ts";
 import { abandonedCallOf, requestOfLetter } from "../ports/saga-work-keys.ts";
 import { findStep, type SagaModel } from "../sagas/saga-model.ts";
 import { SAGA_STATES } from "../sagas/saga-names.ts";
+import { hasResult } from "../sagas/saga-state.ts";
 import { progressOf, type SagaPosition } from "./entries/saga-progress.ts";
 import { isConfirmed, remainsInEffect } from "./ledger-standing.ts";
 import type { UnknownOutcome } from "./outcome-reports.ts";

@@ -1,6 +1,6 @@
 // The fields that the planner adds to a saga's snapshot, and their readers.
 
-import type { JsonObject, JsonValue } from "../kernel/json.ts";
+import type { JsonValue } from "../kernel/json.ts";
 import { parseRequestId, type Undo } from "../sagas/request-id.ts";
 import type { Answer } from "./ledger-entry.ts";
 
@@ -191,10 +191,4 @@ export function waitRevisionsOf(
 ): Readonly<Record<string, number>> | undefined {
   return (snapshot as { readonly waitRevisions?: Record<string, number> } | undefined)
     ?.waitRevisions;
-}
-
-/** Whether the saga's current run has a result for the step. */
-export function hasResult(snapshot: JsonValue, step: string): boolean {
-  const { context } = snapshot as { readonly context?: { readonly results?: JsonObject } };
-  return Object.hasOwn(context?.results ?? {}, step);
 }

@@ -1,7 +1,7 @@
 // What an instance's stored state says about its saga. None of this needs the saga's code. Browser-safe.
 
 import { isSettledWithoutSuccess, type StatusFacts } from "../kernel/display-status.ts";
-import { isJsonObject } from "../kernel/json.ts";
+import { isJsonObject, type JsonObject, type JsonValue } from "../kernel/json.ts";
 import { SAGA_STATES } from "./saga-names.ts";
 
 interface InstanceState {
@@ -97,4 +97,10 @@ export function withoutListeners<One extends StatusFacts & Pick<InstanceState, "
   const isListening = (one: One): boolean =>
     one.shownStatus === "active" && !one.states.some(isStepState);
   return instances.some(isUndone) ? instances.filter((one) => !isListening(one)) : instances;
+}
+
+/** Whether the saga's current run has a result for the step. */
+export function hasResult(snapshot: JsonValue, step: string): boolean {
+  const { context } = snapshot as { readonly context?: { readonly results?: JsonObject } };
+  return Object.hasOwn(context?.results ?? {}, step);
 }

@@ -9,7 +9,7 @@ const TURNS_PER_SESSION = 8;
 const SESSION_HOURS = [0, 5, 25, 80];
 export const DEFAULT_WINDOW_MS = 23 * HOUR_MS;
 export const DECLARED_WINDOW_MS = 48 * HOUR_MS;
-/** The time of each turn. */
+/** The simulated times, from the scenario's start, at which customers and operators act. */
 export const TURNS_MS: readonly number[] = SESSION_HOURS.flatMap((hours) =>
   times(TURNS_PER_SESSION, (at) => hours * HOUR_MS + at * TURN_MS),
 );

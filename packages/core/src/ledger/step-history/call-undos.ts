@@ -1,6 +1,7 @@
 import { groupBy } from "../../kernel/group-by.ts";
 import type { PastCall, PastLetter } from "../../ports/records.ts";
-import { hasResult, skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import { skipAnswersOf } from "../../ports/saga-snapshot.ts";
+import { hasResult } from "../../sagas/saga-state.ts";
 import { type KeyHistory, keyHistoryOf, keyOutcomeOf } from "../key-history.ts";
 import { hasServiceResult } from "../key-statements.ts";
 import type { Undo } from "./step-decision.ts";

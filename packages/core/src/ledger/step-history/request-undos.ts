@@ -4,13 +4,13 @@ import type { PastLetter } from "../../ports/records.ts";
 import {
   findStepCall,
   firstRevisionOf,
-  hasResult,
   isDoubtedUndo,
   ownUndoOf,
   runOf,
   skipAnswersOf,
 } from "../../ports/saga-snapshot.ts";
 import { requestOfLetter } from "../../ports/saga-work-keys.ts";
+import { hasResult } from "../../sagas/saga-state.ts";
 import { reports } from "../outcome-reports.ts";
 import type { Undo } from "./step-decision.ts";
 import type { StoredStep, StoredUndos } from "./stored-step.ts";

@@ -48,7 +48,7 @@ export interface Arrival {
 export interface StepProgress {
   /** When the newest order that advanced to the most frequent next type had reached this step. */
   readonly passedAtMs?: number | undefined;
-  /** The first orders that have arrived since then, and still wait. */
+  /** The oldest orders that reached this step after `passedAtMs`, and still wait at it. */
   readonly firstWaiting: readonly Arrival[];
   /** The key of the receiver in whose queue an open incident has found this step's orders. */
   readonly blamedKey?: string | undefined;

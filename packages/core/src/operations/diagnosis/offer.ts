@@ -42,7 +42,7 @@ export function offer(
   });
 }
 
-/** A remaining effect as a diagnosis lists it. */
+/** A step that is or may still be in effect, with the action that the diagnosis offers for it. */
 export interface DiagnosedEffect extends RemainingEffect {
   /** The action for an operator who has undone the step by hand; absent if its dry run would refuse that. */
   readonly record?: SuggestedAction | undefined;

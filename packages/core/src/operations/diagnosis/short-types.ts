@@ -1,4 +1,5 @@
-// Shows class names such as `com.example.shop.OrderPlaced` without their package. Only text changes. Browser-safe.
+// Shows class names such as `com.example.shop.OrderPlaced` without their package. Stored types and filters keep it.
+// The console imports this file, so it must not use Node's modules.
 
 /** At least two names, each followed by a separator, before a class name. `order.placed` has no package. */
 const PACKAGE = /^(?:[\w-]+[.:\\]){2,}(?=[A-Z][A-Za-z\d]*[a-z])/;

@@ -8,7 +8,6 @@ import {
   findCallIn,
   findStepCall,
   firstRevisionOf,
-  hasResult,
   reliesOnOperator,
   reusedKeysOf,
   type SagaRun,
@@ -19,6 +18,7 @@ import {
 import type { EffectCall } from "../../ports/step-commit.ts";
 import type { CallStep, SagaModel } from "../../sagas/saga-model.ts";
 import { attemptField } from "../../sagas/saga-names.ts";
+import { hasResult } from "../../sagas/saga-state.ts";
 import type { SagaContext } from "../../sagas/saga-types.ts";
 import { idempotencyKeyOf, numberOfKey } from "../idempotency-key.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";

@@ -2,13 +2,7 @@ import type { Publication, StepResult } from "../../instances/step-result.ts";
 import { engineNow } from "../../kernel/engine-time.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
 import type { UnknownOutcome } from "../../ledger/outcome-reports.ts";
-import {
-  findStepCall,
-  hasResult,
-  ownUndoOf,
-  reusedKeysOf,
-  stepCallsOf,
-} from "../../ports/saga-snapshot.ts";
+import { findStepCall, ownUndoOf, reusedKeysOf, stepCallsOf } from "../../ports/saga-snapshot.ts";
 import { type ChartRequest, requestsOf } from "../../sagas/chart-requests.ts";
 import {
   buildRequestId,
@@ -19,6 +13,7 @@ import {
   undoAttributes,
 } from "../../sagas/request-id.ts";
 import { findStep } from "../../sagas/saga-model.ts";
+import { hasResult } from "../../sagas/saga-state.ts";
 import { SLEEP_MAX_MS } from "../../sagas/wake-time.ts";
 import type { MachineRuntime } from "../machines/machine-runtime.ts";
 import type { PlanEnvironment } from "../plan-environment.ts";

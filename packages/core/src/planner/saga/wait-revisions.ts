@@ -1,7 +1,8 @@
 import type { StepResult } from "../../instances/step-result.ts";
 import type { JsonObject, JsonValue } from "../../kernel/json.ts";
-import { hasResult, type SagaRun, waitRevisionsOf } from "../../ports/saga-snapshot.ts";
+import { type SagaRun, waitRevisionsOf } from "../../ports/saga-snapshot.ts";
 import type { SagaModel } from "../../sagas/saga-model.ts";
+import { hasResult } from "../../sagas/saga-state.ts";
 
 /** The events of operator actions that replace the snapshot with an earlier one, which has its own `waitRevisions`. */
 const RESTORING_EVENTS: readonly string[] = ["operator.rewind", "operator.resume"];

@@ -11,7 +11,7 @@ import { writeDocument } from "./write-document.ts";
 
 const LIST_KEYS = `SELECT name, key_from AS "keyFrom" FROM sagascope.topic WHERE key_from IS NOT NULL`;
 
-/** The documents of a project's current charts. */
+/** The AsyncAPI documents generated from a project's current charts, before they are stored. */
 export interface BuiltDocuments {
   /** The project, with the topic keys that the documents describe. */
   readonly project: Project;
